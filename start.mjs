@@ -1,8 +1,8 @@
 /**
- * The only file that runs on any Node ≥ 20: installs the packages if they are missing or older than the lock file,
- * then hands over to the Node 24 among them. `node start.mjs [script …]`, by default the server, which tidies its memory early instead of
- * growing to several times what it needs (package.json, `config`). With `--station` it is a station node (docs/station.md),
- * with `--zones` a demo of extranet and intranet beside each other.
+ * The launcher, and the only file that runs on any Node ≥ 20. It installs the packages if they do not match the lock file, and then runs a
+ * script with the bundled Node 24.
+ * `node start.mjs [script …]` defaults to the server, with flags that make it collect garbage early to limit memory (package.json,
+ * `config`). `--station` starts a station node (docs/station.md). `--zones` starts the extranet and intranet demos.
  */
 import { spawn, spawnSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
@@ -22,7 +22,7 @@ if (given[0] === '--station') handOver(['server/station/main.ts'])
 else if (given[0] === '--zones') handOver([...serverFlags(), 'server/zones.ts'])
 else handOver(given.length > 0 ? given : [...serverFlags(), 'server/main.ts'])
 
-/** Does node_modules hold what the lock file says? Packages for other machines may be missing. */
+/** Checks that node_modules matches the lock file. Optional packages for other platforms may be missing. */
 function isInstalled() {
   const wanted = packagesIn(join(home, 'package-lock.json'))
   const present = packagesIn(join(home, 'node_modules', '.package-lock.json'))
@@ -41,13 +41,13 @@ function packagesIn(file) {
   }
 }
 
-/** `npm ci` in this folder; what goes wrong is said in a sentence a person can act on. */
+/** Runs `npm ci` up to three times, and exits with advice if it fails. */
 function install() {
   console.log('正在安装所需的包，首次约需一分钟… / Installing packages, about a minute the first time…')
-  // Under `npm start` npm tells where it is; a plain `node start.mjs` finds it on the PATH.
+  // Under `npm start`, npm provides its own path. With plain `node start.mjs`, use the PATH.
   const own = process.env.npm_execpath
   const [command, before] = own !== undefined && own.endsWith('.js') ? [process.execPath, [own]] : ['npm', []]
-  // npm's own retries may wait for ever on a dead connection; what one attempt fetched is kept for the next.
+  // npm's own retries can hang on a dead connection. Its cache keeps the downloads between our attempts.
   const flags = ['ci', '--fetch-retries=0', '--no-audit', '--no-fund', '--loglevel=error']
   for (let attempt = 1; attempt <= 3; attempt += 1) {
     const { status, signal } = spawnSync(command, [...before, ...flags], {
@@ -70,7 +70,7 @@ function serverFlags() {
   return JSON.parse(readFileSync(join(home, 'package.json'), 'utf8')).config.server.split(' ')
 }
 
-/** The Node 24 among the packages, otherwise this one if it is new enough. */
+/** Returns the bundled Node 24, or the current Node if it is new enough. */
 function findNode() {
   const names = [
     `node-${process.platform === 'win32' ? 'win' : process.platform}-${process.arch}`,
@@ -82,26 +82,26 @@ function findNode() {
   if (major >= 24) return process.execPath
   console.error(
     `没有适合本机（${process.platform}-${process.arch}）的 Node 24，请自行安装 Node 24 后重试。\n` +
-      'There is no Node 24 among the packages for this machine; install Node 24 and run this again.',
+      'No bundled Node 24 runs on this machine; install Node 24 and run this again.',
   )
   return process.exit(1)
 }
 
-/** Runs the script with signals passed on, and ends as it ends. */
+/** Runs the script, forwards signals to it, and exits with its exit code. */
 function handOver(script) {
   const node = findNode()
   const bin = [join(home, 'node_modules', '.bin'), dirname(node)].join(process.platform === 'win32' ? ';' : ':')
   const child = spawn(node, script, {
     cwd: home,
     stdio: 'inherit',
-    // What Node has compiled once it reads again at the next start.
+    // The compile cache speeds up later starts.
     env: {
       NODE_COMPILE_CACHE: join(home, 'node_modules', '.cache', 'node'),
       ...process.env,
       PATH: `${bin}${process.platform === 'win32' ? ';' : ':'}${process.env.PATH ?? ''}`,
     },
   })
-  // Ctrl-C reaches the child through the terminal by itself; it must not end us before the child has ended.
+  // In a terminal, Ctrl-C reaches the child directly. This process must wait for the child to exit.
   process.on('SIGINT', () => process.stdin.isTTY || child.kill('SIGINT'))
   for (const signal of ['SIGTERM', 'SIGHUP']) process.on(signal, () => child.kill(signal))
   child.on('error', (error) => {

@@ -1,4 +1,6 @@
-/** After the kills: is everything that was acknowledged there once, and nothing by halves? Each question counts what is wrong. */
+/**
+ * Consistency checks after the kill test: every acknowledged write is stored once, and no write is partial. Each check counts violations.
+ */
 import { findDrift } from '#modules/portal/overview'
 import {
   catchUp,
@@ -35,7 +37,7 @@ export async function lookAfterwards(
     await catchUp(pool, projections)
     const read = <T>(work: (ctx: Context) => Promise<T>) => transact(pool, work, { reads: true })
     return [
-      { question: 'answers that were a fault of ours', looked: journal.acknowledged, wrong: journal.wrong.length },
+      { question: 'unexpected error responses', looked: journal.acknowledged, wrong: journal.wrong.length },
       ...(await read((ctx) => signIns(ctx, journal))),
       ...(await read((ctx) => members(ctx, journal))),
       ...(await read((ctx) => gatherings(ctx, journal))),
@@ -122,7 +124,7 @@ async function gatherings(ctx: Context, { gatherings: told }: Journal): Promise<
     ),
     await count(
       ctx,
-      'gatherings whose steps are not each one event',
+      'gatherings without exactly one event per step',
       sql`
       select count(*)::int as looked, (count(*) filter (where (e.planned, e.started, e.recorded, e.confirmed) is distinct from
         (1::bigint, (${place} >= 2)::int::bigint, (${place} >= 3)::int::bigint, (${place} >= 4)::int::bigint)
@@ -132,7 +134,7 @@ async function gatherings(ctx: Context, { gatherings: told }: Journal): Promise<
   ]
 }
 
-/** Row, event and audit are one transaction: as many of one kind as of the other. */
+/** A write, its event and its audit row share one transaction, so each subject has equal numbers of events and audit rows. */
 const everyEventAudited = (ctx: Context) =>
   count(
     ctx,
@@ -146,10 +148,10 @@ const everyEventAudited = (ctx: Context) =>
 async function rollups(ctx: Context): Promise<Finding> {
   const { looked } = await ctx.get(sql<{ looked: number }>`select count(*)::int as looked from overview.rollup`)
   const drift = await findDrift(ctx)
-  return { question: 'rollups that are not what the records say', looked, wrong: drift?.length ?? looked }
+  return { question: 'rollups that differ from the records', looked, wrong: drift?.length ?? looked }
 }
 
-/** Computes everything again from the records and compares with what the events had made of it. */
+/** Rebuilds the duty projections from the records and compares the result with the state built from events. */
 async function duties(pool: Pool, projections: readonly Projection[]): Promise<Finding> {
   const keep = sql`select county, organisation_id, rule_id, period, state, required, done, gathering_ids from duties.duty`
   await transact(pool, (ctx) => ctx.query(sql`create table bench.duty_before as ${keep}`))
@@ -157,7 +159,7 @@ async function duties(pool: Pool, projections: readonly Projection[]): Promise<F
   return transact(pool, (ctx) =>
     count(
       ctx,
-      'duties that are not what computing them again gives',
+      'duties that differ after a rebuild',
       sql`
       select (select count(*)::int from duties.duty) as looked,
         (select count(*)::int from ((table bench.duty_before except ${keep}) union all (${keep} except table bench.duty_before)) d) as wrong`,
@@ -168,5 +170,5 @@ async function duties(pool: Pool, projections: readonly Projection[]): Promise<F
 async function audit(pool: Pool, witness: Witness): Promise<Finding> {
   await uploadAudit(pool, witness)
   const { checked, findings } = await verifyAudit(pool, witness)
-  return { question: 'audit rows that are not as they were witnessed', looked: checked, wrong: findings.length }
+  return { question: 'audit rows that differ from the audit witness', looked: checked, wrong: findings.length }
 }

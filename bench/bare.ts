@@ -1,4 +1,7 @@
-/** What a server costs at the least: node:http and pg, one prepared statement a request that writes everything to be on record; no session, no scope, no check. */
+/**
+ * The baseline server: only node:http and pg, with no session, scope or validation. Most routes run one prepared statement that writes the
+ * same rows as the real server. The `-alike` routes repeat the real server's statements one by one.
+ */
 import { createServer } from 'node:http'
 import pg from 'pg'
 import { aboutCases } from './bareCases.ts'
@@ -10,14 +13,14 @@ type Answer = Promise<unknown>
 const row = async (name: string, text: string, values: unknown[]): Answer => (await pool.query({ name, text, values })).rows[0]
 const rows = async (name: string, text: string, values: unknown[]): Answer => (await pool.query({ name, text, values })).rows
 
-/** SQL: the event and the audit row of what `t` wrote, like those of the house. $1 is the county. */
+/** Builds SQL that inserts an event and an audit row for each row of `t`, as the real server does. $1 is the county. */
 const recorded = (type: string, operation: string, [subject, node, path, account, data]: [string, string, string, string, string]) => `
   e as (insert into platform.event (county, id, type, node_id, path, subject_id, account_id, post_id, data)
     select $1, gen_random_uuid(), '${type}', ${node}::uuid, ${path}, ${subject}::uuid, ${account}::uuid, ${account}::uuid, ${data} from t),
   a as (insert into platform.audit (county, id, operation, account_id, actor_name, post_id, post_role, subject_id, row_count)
     select $1, gen_random_uuid(), '${operation}', ${account}::uuid, '负责人', ${account}::uuid, 'MEMBER', ${subject}::uuid, 1 from t)`
 
-/** SQL: the sign-in by its key. */
+/** SQL that marks one attendance row as present. */
 const signedIn = `
   update meetings.attendance set state = 'PRESENT_ONLINE', confirmed_by = 'SELF', device_at = $4, confirmed_at = now()
   where county = $1 and gathering_id = $2 and member_id = $3 and state not in ('PRESENT_ONSITE', 'PRESENT_ONLINE') returning state, confirmed_at`

@@ -1,6 +1,6 @@
 /**
- * The bare loop's part for cases: what the house asks and writes when one is opened at a counter and when a step is taken, a statement for each of its statements,
- * one by one. Nothing is sealed, nobody is recognised, no wall is asked and no projection follows.
+ * Baseline handlers for opening a case at a counter and for taking a step. They run one statement for each statement of the real server,
+ * without encryption, authentication, row-level security or projections.
  */
 import { randomBytes, randomInt } from 'node:crypto'
 import type pg from 'pg'
@@ -26,7 +26,7 @@ const offices = (ask: Ask, { areaCode }: Asked) =>
     [areaCode, ['ANY', 'DISABILITY', 'CIVIL_AFFAIRS', 'FINANCE']],
   )
 
-/** Where the case stands, whose turn it is and whether somebody is there to take it, and what the answer says. */
+/** Updates the case, assigns the next task, looks up the office's staff and reads the data for the response. */
 async function goOn(ask: Ask, { county, id, office, path }: Asked, entries: number): Promise<void> {
   await ask('place', 'update cases.case set look_on = current_date + 8, entries = $3 where county = $1 and id = $2', [county, id, entries])
   const above = path.split('/').map((_, n, parts) => `${parts.slice(0, n).join('/')}/`)
@@ -96,7 +96,7 @@ async function open(ask: Ask, asked: Asked): Promise<void> {
   await goOn(ask, asked, 1)
 }
 
-/** One that leaves the case where it is. */
+/** Takes a step that does not change the case's state. */
 async function take(ask: Ask, asked: Asked): Promise<void> {
   const { county, id, office } = asked
   await ask(
@@ -117,7 +117,10 @@ async function take(ask: Ask, asked: Asked): Promise<void> {
   await goOn(ask, asked, length + 1)
 }
 
-/** @param recorded SQL: the event and the audit row */
+/**
+ * Returns the handlers by route name.
+ * @param recorded builds the SQL for the event and the audit row
+ */
 export function aboutCases(pool: pg.Pool, recorded: Recorded) {
   const answer =
     (operation: string, work: typeof open) =>

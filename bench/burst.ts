@@ -1,4 +1,4 @@
-/** Everybody signs in by password at once, which is slow on purpose (Argon2id), while others go on reading. */
+/** Measures read latency during a burst of password sign-ins, which are slow by design (Argon2id). */
 import { randomUUID } from 'node:crypto'
 import { hash } from '@node-rs/argon2'
 import { openPool, readSecrets, sql, transact } from '#platform'
@@ -16,10 +16,13 @@ const read = request('GET', '/api/me/notifications', { cookie: `yigongli=${row.t
 const signIn = (length: number) =>
   `POST /api/sign-in HTTP/1.1\r\nhost: localhost\r\ncontent-type: application/json\r\ncontent-length: ${length}\r\n\r\n`
 const body = (phone: string, device: string) => JSON.stringify({ phone, password, deviceId: device, deviceName: '手机' })
-/** For rows of telephone and device. */
+/** Request template for rows of [phone number, device id]. */
 export const byPassword = signIn(Buffer.byteLength(body('1'.repeat(11), randomUUID()))) + body('{0}', '{1}')
 
-/** @param rows callers who read @returns reads in quiet, reads during the burst, and the burst itself */
+/**
+ * @param rows the callers who send the reads
+ * @returns measurements of reads without other load, of reads during the burst, and of the burst
+ */
 export async function measureBurst(
   generator: Generator,
   place: Place,
@@ -41,7 +44,7 @@ export async function measureBurst(
   return { quiet, during, burst }
 }
 
-/** Accounts with a password; their numbers begin with 1990 and are nobody's. */
+/** Creates accounts with a password. Returns their fictitious phone numbers, which begin with 1990. */
 export async function addPeople({ dataDir, url }: Place): Promise<string[]> {
   const secrets = readSecrets(undefined, dataDir)
   const phones = Array.from({ length: people }, (_, i) => `1990${String(i).padStart(7, '0')}`)

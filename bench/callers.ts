@@ -1,24 +1,25 @@
-/** Callers with their own account, post and session, and open gatherings they are on the roster of. */
+/** Creates benchmark callers, each with an account, a post and a session, and open gatherings that they can sign in to. */
 import { type Context, makeToken, openPool, type RawBuilder, readSecrets, type Secrets, sql, transact } from '#platform'
 import type { Place } from './place.ts'
 import type { Rows } from './load.ts'
 
 /**
- * A caller's device is the member's id; the token is one that the server would give, or it would take the caller for a stranger.
+ * How many callers and gatherings to create. A caller's device id is the member id. Tokens are made as the server makes them; otherwise the
+ * server would treat the caller as anonymous.
  */
 export interface Wanted {
   members: number
-  /** Gatherings of each branch that take sign-ins; the n-th has the number n in its id. */
+  /** Number of open gatherings per branch. The id of the n-th gathering contains n. */
   rounds: number
 }
 
 export const gatheringOf = (branch: string, round: number | string) =>
   `00000000-0000-7000-8${(typeof round === 'number' ? round.toString(16) : round).padStart(3, '0')}-${branch}`
 
-/** Places of a caller's row, as templates name them. */
+/** Template placeholders for the columns of a caller's row. */
 export const row = {
   organisation: '{0}',
-  /** End of the ids of its branch's gatherings. */
+  /** Suffix of the gathering ids of the caller's branch. */
   branch: '{1}',
   member: '{2}',
   token: '{3}',
@@ -27,12 +28,15 @@ export const row = {
   path: '{5}',
   secretaryToken: '{6}',
   secretaryDevice: '{7}',
-  /** Twelve digits that are nobody else's. */
+  /** Twelve hex digits that are unique to the caller. */
   own: '{8}',
   notification: '{9}',
 } as const
 
-/** @returns a row a caller, the same at each call, and the first of the rounds that nobody has signed in to */
+/**
+ * Creates the callers if they are missing, and opens new gatherings.
+ * @returns one row per caller, the same on every call, and the first round without sign-ins
+ */
 export async function addCallers(
   { url, dataDir }: Pick<Place, 'url' | 'dataDir'>,
   { members, rounds }: Wanted,
@@ -62,7 +66,7 @@ export async function addCallers(
   }
 }
 
-/** Whole branches, scattered over the province. */
+/** Picks whole branches from across the province until they have enough members. */
 async function choose(ctx: Context, members: number): Promise<void> {
   await ctx.query(sql`
     create table bench.branch as
@@ -83,7 +87,10 @@ async function giveTokens(ctx: Context, secrets: Secrets, table: string, id: str
     from unnest(${rows.map((found) => found.id)}::uuid[], ${rows.map((found) => makeToken(secrets, found.id))}::text[]) given(id, token) where t.${sql.ref(id)} = given.id`)
 }
 
-/** Posts with the id of the caller; sessions last seen long ago: the first request of each is as dear as that of a morning. */
+/**
+ * Each post has its caller's id. Sessions were last used yesterday, so a caller's first request costs as much as a real first request of
+ * the day.
+ */
 async function addSessions(ctx: Context): Promise<void> {
   await ctx.query(sql`
     insert into platform.account (id, name, phone_hash, phone_sealed, subject_id)
@@ -96,7 +103,7 @@ async function addSessions(ctx: Context): Promise<void> {
     select member_id, member_id, sha256(token::bytea), member_id, current_date - 1, now() + interval '100 days' from bench.caller`)
 }
 
-/** A secretary and a recorder for each branch, and somebody of the department at each committee. */
+/** Adds a secretary and a recorder to each branch, and an organisation department user to each committee. */
 async function addLeaders(ctx: Context, secrets: Secrets): Promise<void> {
   await ctx.query(sql`
     create table bench.leader as
@@ -115,11 +122,11 @@ async function addLeaders(ctx: Context, secrets: Secrets): Promise<void> {
     select account_id, account_id, sha256(token::bytea), account_id, current_date - 1, now() + interval '100 days' from bench.leader`)
 }
 
-/** SQL: an id of version 4 that follows from the caller's and a number. */
+/** Builds SQL for a version 4 UUID that is derived from the caller's id and a number. */
 const notificationId = (number: RawBuilder<unknown>) =>
   sql`overlay(overlay(md5(member_id::text || ${number}) placing '4' from 13) placing '8' from 17)::uuid`
 
-/** Five a caller, the first with an id that follows from the caller's. */
+/** Adds five notifications per caller, with ids derived from the caller's id. */
 async function addNotifications(ctx: Context): Promise<void> {
   await ctx.query(sql`
     insert into platform.notification (account_id, id, at, kind, title, body, because, href, once)
@@ -128,14 +135,17 @@ async function addNotifications(ctx: Context): Promise<void> {
     from bench.caller cross join generate_series(1, 5) k order by 1`)
 }
 
-/** Online gatherings in progress with everybody expected, so many more a branch, one of them on any day. @returns the round of the first */
+/**
+ * Adds `rounds` online gatherings per branch, each on a different day, in progress and with all members expected.
+ * @returns the round of the first new gathering
+ */
 async function openGatherings(ctx: Context, rounds: number): Promise<number> {
-  // Millions of rows that are right by how they are made: their references are not checked one by one.
+  // Skip foreign key checks: there are millions of rows, and they are correct by construction.
   await ctx.query(sql`set local session_replication_role = replica`)
   const { first } = await ctx.get(sql<{ first: number }>`
     select count(*)::int as first from meetings.gathering where (county, organisation_id) = (select county, organisation_id from bench.branch order by branch limit 1)
       and state = 'IN_PROGRESS'`)
-  // What earlier runs on a kept province left open is not of today any more.
+  // In a reused database, move the gatherings that earlier runs left open into the past.
   await ctx.query(sql`
     update meetings.gathering g set held_on = held_on - 1000 from bench.branch b
     where g.county = b.county and g.organisation_id = b.organisation_id and g.state = 'IN_PROGRESS' and g.held_on > current_date - 900`)

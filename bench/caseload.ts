@@ -1,6 +1,7 @@
 /**
- * Ten years of a province's cases, each as the house would have left it: a key of its own, sealed answers and numbers, turns, and its time line packed once it
- * is old enough. Half are subsidies (eight entries, five offices), half senior cards (two). The people are invented and their numbers impossible.
+ * Generates ten years of a province's cases as the application would store them: a key per case, encrypted answers and personal numbers,
+ * tasks, and a packed timeline for old cases. Half are subsidies (eight entries, five offices), half senior cards (two entries). The people
+ * are fictitious and their identity numbers cannot exist.
  */
 import { randomUUID } from 'node:crypto'
 import { agencies, agencyId } from '#modules/directory/agencies'
@@ -16,7 +17,10 @@ const day = 86_400_000
 const years = 10
 const atOnce = 2000
 
-/** Builds what is missing. @returns seconds it took, 0 when it was there */
+/**
+ * Generates the cases unless some exist.
+ * @returns the duration in seconds, or 0 if cases existed
+ */
 export async function buildCases({ url, dataDir }: Pick<Place, 'url' | 'dataDir'>, cases: number): Promise<number> {
   const pool = withHooks(openPool(url, 'owner', 1, 3_600_000), createHookRegistry(modules))
   const began = performance.now()
@@ -36,7 +40,7 @@ export async function buildCases({ url, dataDir }: Pick<Place, 'url' | 'dataDir'
   }
 }
 
-/** One who is signed in at each of these offices, listed in `bench.officer`. */
+/** Adds a signed-in officer to each office and lists the officers in `bench.officer`. */
 export async function addOfficers(ctx: Context, dataDir: string, offices: readonly string[]): Promise<void> {
   const secrets = readSecrets(undefined, dataDir)
   const chosen = await ctx.query(sql<{ id: string; nodeId: string }>`
@@ -56,7 +60,7 @@ export async function addOfficers(ctx: Context, dataDir: string, offices: readon
     select id, id, sha256(token::bytea), id, current_date, now() + interval '100 days' from ${given}`)
 }
 
-/** What is written, by table: columns with their types, in the order of the values. */
+/** The inserted columns and their types by table, in the order of the values. */
 const columns = {
   'persons.person': 'id uuid, name text, identity_sealed bytea, identity_hash bytea, proven_on date',
   'cases.case':
@@ -74,17 +78,17 @@ type Written = Record<keyof typeof columns, unknown[][]>
 interface Office {
   id: string
   path: string
-  /** Whoever works there. */
+  /** The officer's account. */
   accountId: string
 }
 
 interface Province {
   keys: Pick<Services, 'secrets'>
-  /** The villages of each county, with the offices on the sides of their cases. */
+  /** The villages of each county, with the office that acts for each side of their cases. */
   counties: { code: string; offices: Record<string, Office | undefined> }[][]
   now: number
   packedUntil: string
-  /** The secret of a receipt, sealed and hashed. It only takes its room: one serves all. */
+  /** The receipt code, encrypted and hashed. All cases share it, because only its size matters. */
   receipt: Buffer[]
 }
 
@@ -121,14 +125,17 @@ async function addCases(ctx: Context, keys: Province['keys'], cases: number): Pr
   }
 }
 
-/** A number in [0, 1) that depends on these two alone. */
+/** Returns a pseudo-random number in [0, 1) that depends only on the arguments. */
 function chance(n: number, what: number): number {
   let mixed = Math.imul(n + 1, 0x9e3779b1) ^ Math.imul(what, 0x85ebca6b)
   for (const factor of [0x7feb352d, 0x846ca68b]) mixed = Math.imul(mixed ^ (mixed >>> 16), factor)
   return ((mixed ^ (mixed >>> 16)) >>> 0) / 2 ** 32
 }
 
-/** A power of a chance prefers the first: of 129 counties the largest has 3.9 %, as in Yunnan; of the surnames 李 has a seventh. */
+/**
+ * Picks an item; a higher `power` favours early items. The largest of 129 counties gets 3.9 %, as in Yunnan, and the surname 李 gets a
+ * seventh.
+ */
 function among<T>(choices: ArrayLike<T>, luck: number, power: number): T {
   return choices[Math.floor(luck ** power * choices.length)] as T
 }
@@ -137,14 +144,14 @@ const surnames = '李杨张王陈刘赵罗周黄马何吴徐朱普段胡高郭�
 const givenNames =
   '文秀华国德玉永明云英芳春建正光美兰学荣林志金凤红丽忠琼珍兴家平祥成福绍顺仙富海梅桂贵小发有朝萍艳芬伟军辉东天元清世会菊花昌开自应树加宏庆燕刚勇强斌波涛敏娟'
 
-/** Of somebody nobody can be: no place has this code. */
+/** Returns a well-formed identity number that no real person has, because its area code is never issued. */
 export function identityNumber(n: number): string {
   const born = new Date(Date.UTC(1915, 0, 1 + Math.floor(n / 1000))).toISOString().slice(0, 10).replaceAll('-', '')
   const digits = `530000${born}${String(n % 1000).padStart(3, '0')}`
   return `${digits}${checkCharacter(digits)}`
 }
 
-/** Step, side, the state after it, and what is answered. */
+/** The step, the side that takes it, the resulting state and the form values. */
 type Step = [step: string, side: string, state: string, answers?: (on: string) => Answers]
 const subsidy: Step[] = [
   ['open', 'citizen', 'RECEIVED'],
@@ -161,16 +168,19 @@ const card: Step[] = [
   ['check', 'machine', 'ISSUED'],
 ]
 
-/** The day in Asia/Shanghai; `dayOf` would take a tenth of the whole time. */
+/** Returns the date in Asia/Shanghai. `dayOf` is too slow here: it would take a tenth of the run time. */
 const dayAt = (moment: number): string => new Date(moment + day / 3).toISOString().slice(0, 10)
 
-/** As devices make them: sorted by time (UUIDv7). */
+/** Returns a time-ordered id (UUIDv7), as devices create them. */
 function idAt(moment: number): string {
   const time = Math.floor(moment).toString(16).padStart(12, '0')
   return `${time.slice(0, 8)}-${time.slice(8)}-7${randomUUID().slice(15)}`
 }
 
-/** @param n its place among all; every other one is of somebody who came before @param began ms since 1970 */
+/**
+ * @param n index of the case; every second case has an applicant who applied before
+ * @param began ms since 1970
+ */
 function addCase(written: Written, { keys, counties, now, packedUntil, receipt }: Province, n: number, began: number): void {
   const { secrets } = keys
   const who = n % 2 === 0 ? n / 2 : Math.floor((chance(n, 1) * n) / 2)

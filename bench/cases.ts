@@ -1,4 +1,4 @@
-/** Cases of a province: what offices wait for with millions of them on record, what they take on disk, and what opening one costs against its bare statements. */
+/** Benchmarks with millions of cases: list latency, disk usage, and write throughput against the baseline server. */
 import { type Context, openPool, sql, transact } from '#platform'
 import { addDays, dayOf } from '#rules'
 import { identityNumber } from './caseload.ts'
@@ -17,7 +17,7 @@ async function asOwner<T>(url: string, work: (ctx: Context) => Promise<T>): Prom
   }
 }
 
-/** Markdown: the bytes of each table with its indexes. */
+/** Returns a Markdown table with the size of each case table, including indexes. */
 export async function bytesOfCases(url: string): Promise<string> {
   const sizes = await asOwner(url, (ctx) =>
     ctx.query(sql<{ name: string; rows: number; bytes: number }>`
@@ -34,7 +34,7 @@ export async function bytesOfCases(url: string): Promise<string> {
       `about ${number(cases)} cases, ${((100 * packed) / cases).toFixed(1)} % packed`,
       'rows',
       'MB with indexes',
-      'bytes a case that has such rows',
+      'bytes per case with such rows',
     ],
     [
       ...sizes.map(({ name, rows, bytes }) => line(`cases.${name}`, number(rows), bytes, having[name] ?? cases)),
@@ -43,7 +43,7 @@ export async function bytesOfCases(url: string): Promise<string> {
   )
 }
 
-/** Who asks, as SQL: the office of this kind that a case `k` has. */
+/** SQL conditions that select the office `g` of each kind for a case `k`. */
 const askers = {
   station: sql`g.kind = 'STATION' and g.area_code = k.area_code and had`,
   township: sql`g.kind = 'SERVICE_CENTRE' and had`,
@@ -55,8 +55,9 @@ const askers = {
 type Asker = keyof typeof askers
 
 /**
- * Cases of all years, drawn anew at each call, each with somebody who asks for it: large offices ask as much more often as they have more cases, and what is
- * asked for has seldom been read before. Office, case, device, token, county, village, path with `~` for `/`, number, name, surname.
+ * Samples cases of all years, each with an officer who requests it. Offices appear in proportion to their caseload. Every call draws a new
+ * sample, so the rows are rarely cached.
+ * Columns: office, case, device, token, county, village, path with `~` for `/`, number, name, surname.
  */
 async function drawn(url: string, asker: Asker, most: number): Promise<Rows> {
   const found = await asOwner(url, (ctx) =>
@@ -78,7 +79,7 @@ const asOfficer = { cookie: 'yigongli={3}', 'x-device-id': '{2}' }
 const offices: Asker[] = ['station', 'township', 'county department']
 const governments: Asker[] = ['county', 'prefecture', 'province']
 const lists: [name: string, path: string, askers: Asker[]][] = [
-  ['what waits', 'cases', offices],
+  ['pending cases', 'cases', offices],
   ['all cases', 'cases?view=all', offices],
   ['opened this month', 'cases?view=opened', [...offices, ...governments]],
   ['by number', 'cases?q={7}', [...offices, ...governments]],
@@ -90,13 +91,14 @@ const lists: [name: string, path: string, askers: Asker[]][] = [
   ['overview: the screen', 'governance', governments],
 ]
 
-/** @returns each list as each kind of office waits for it, asked by one at a time */
+/** Measures the latency of each list for each kind of office, one request at a time. */
 export async function measureCaseLists(generator: Generator, server: Running, url: string, seconds: number) {
   const measured: [name: string, Measured][] = []
   for (const asker of [...offices, ...governments]) {
     const rows = await drawn(url, asker, 3000)
     for (const [n, [name, path]] of lists.filter(([, , who]) => who.includes(asker)).entries()) {
-      // Each list begins at other cases. Nobody may read more than a hundred different pages a day (`handleReading`), and a province has one head.
+      // Start each list at different cases. Limit the rows, because an account may read only 100 different pages a day (`handleReading`)
+      // and the province has only one head.
       const own = [...rows.slice((n * rows.length) / 10), ...rows]
       await generator.give(own.slice(0, { prefecture: 120, province: 30 }[asker as string] ?? 1000))
       const template = request('GET', `/api/organisations/{0}/${path}`, asOfficer)
@@ -108,10 +110,13 @@ export async function measureCaseLists(generator: Generator, server: Running, ur
 
 const person = { name: '李老根', identityNumber: '{7}', phone: '' }
 
-/** People at counters in one round. */
+/** Applicants per round. */
 const callers = 4000
 
-/** A run leaves thousands of open cases, a month of the whole province; each run is to meet the same one. */
+/**
+ * Deletes the cases of earlier runs, so that every run starts with the same data. A run leaves thousands of open cases, about a month of
+ * the province's intake.
+ */
 export async function forgetEarlierRuns(url: string): Promise<void> {
   const isOfRun = (id: string) => sql`${sql.ref(id)} < '00000001-0000-0000-0000-000000000000'`
   await asOwner(url, async (ctx) => {
@@ -123,14 +128,14 @@ export async function forgetEarlierRuns(url: string): Promise<void> {
   })
 }
 
-/** A case opened at a counter, and a step in it; each with its bare statements one by one. */
+/** Measures opening a case at a counter and taking a step, each against the same statements in the baseline server. */
 export async function measureCases(
   generator: Generator,
   servers: { ours: Running; bare: Running },
   url: string,
   turns: Turns,
 ): Promise<[name: string, Pair][]> {
-  // Each run has rounds of its own, and the round makes the ids.
+  // Ids are derived from the round, so each run reserves its own rounds.
   const { round } = await asOwner(url, async (ctx) => {
     await ctx.query(sql`create sequence if not exists bench.round increment 64`)
     return ctx.get(sql<{ round: number }>`select nextval('bench.round') as round`)
@@ -159,7 +164,7 @@ export async function measureCases(
     },
     turns,
   )
-  // On the cases that each has just opened: the day of a visit is changed, which may be done again and again.
+  // Each server works on the cases it has just opened. The step changes the date of a visit, which can be repeated without limit.
   const opened = Math.min(callers, ...[opening.ours, opening.bare].map((side) => side.at(-1)?.next ?? 0))
   await generator.give(rows.slice(0, opened))
   const soon = addDays(dayOf(new Date()), 3)

@@ -1,4 +1,7 @@
-/** Check-ins: the hot path, each by its own member in their own session, with event and audit, against the same inserts one by one. */
+/**
+ * Benchmarks check-ins, the busiest path, against the same writes in the baseline server. Each has its own member and session, and writes
+ * an event and an audit row.
+ */
 import { openPool, sql, transact } from '#platform'
 import { gatheringOf, row } from './callers.ts'
 import { DiskWatch } from './disk.ts'
@@ -15,18 +18,21 @@ export const signInTemplate = request(
   { cookie: `yigongli=${row.token}`, 'x-device-id': row.member },
   body,
 )
-/** The same inserts, one by one. */
+/** The baseline request: the same writes, without batching. */
 const bareTemplate = request('PUT', `/sign-in/${row.county}/${gathering}/${row.member}/${row.organisation}/${row.path}`, {}, body)
 const compared: [name: string, bare: string][] = [
   ['check-in, against the same inserts', bareTemplate],
   ['check-in, against the bare update alone', request('PUT', `/update-only/${row.county}/${gathering}/${row.member}`, {}, body)],
 ]
 
-/** Rounds that one side may use up. */
+/** Rounds reserved for each server. */
 const roundsOfASide = 4
 export const roundsOfCheckIns = 2 * roundsOfASide * compared.length
 
-/** @param first the first round nobody has signed in to; `roundsOfCheckIns` are used */
+/**
+ * Compares check-in throughput with each baseline.
+ * @param first the first round without sign-ins; `roundsOfCheckIns` rounds are used
+ */
 export async function measureCheckIns(
   generator: Generator,
   servers: { ours: Running; bare: Running },
@@ -42,21 +48,22 @@ export async function measureCheckIns(
   return measured
 }
 
-/** Check-ins a second that must be answered, whatever else goes on (docs/benchmarks.md). */
+/** The minimum check-ins per second under any load (docs/benchmarks.md). */
 export const leastASecond = 1200
 const warmUpSeconds = 10
-/** The bare loop is held as long, but not for more than this: what the machine itself does in a minute shows in three. */
+/** Upper limit for the baseline's run. Three minutes are enough to show the machine's own variation. */
 const mostBareMinutes = 3
-/** A second; two cores do not reach it for long. A side that used up its rounds would be told that everybody is there already. */
+/** An upper bound that two cores cannot sustain. If a server ran out of rounds, it would receive only duplicate check-ins. */
 const mostASecond = 5000
 const roundsFor = (minutes: number, callers: number) => Math.ceil(((minutes * 60 + warmUpSeconds) * mostASecond) / callers)
-/** Rounds that are enough for both sides. */
+/** Returns the number of rounds that a sustained run needs for both servers. */
 export const roundsOfAHold = (minutes: number, callers: number): number =>
   roundsFor(minutes, callers) + roundsFor(Math.min(minutes, mostBareMinutes), callers)
 
 /**
- * Callers as fast as they are answered, for minutes on end, and then the bare loop, so that a slow second of ours can be told from one of the machine's.
- * @returns what was measured, memory every ten seconds in MB, and what is there afterwards
+ * Sends check-ins at full speed for several minutes, then does the same to the baseline. This shows whether the server or the machine
+ * causes slow seconds.
+ * @returns the measurements, memory in MB every ten seconds, and counts of the stored rows
  */
 export async function holdCheckIns(
   generator: Generator,
@@ -71,7 +78,7 @@ export async function holdCheckIns(
   const watch = setInterval(() => memory.push(memoryOf(server)), 10_000)
   const load = { port: server.port, template: signInTemplate, connections: 64, from: 0, round: first }
   const before = await countSignIns(url)
-  // The first seconds of a process go into translating its code. What is measured follows without a pause.
+  // Warm up the JIT compiler. The measurement follows without a pause.
   const warm = await generator.run({ ...load, seconds: warmUpSeconds })
   const measured = await generator.run({ ...load, seconds: minutes * 60, from: warm.next })
   clearInterval(watch)
@@ -94,14 +101,14 @@ export async function holdCheckIns(
   }
 }
 
-/** Seconds in which fewer were answered than must be, and for how many milliseconds of each the disk stood still. */
+/** Lists the seconds below the minimum rate, each with its disk stall time in milliseconds. */
 function slowSeconds({ began, eachSecond }: Measured, disk: DiskWatch): { answered: number; stoodStill: number }[] {
   return eachSecond.flatMap((answered, n) =>
     answered < leastASecond ? [{ answered, stoodStill: Math.round(disk.stillIn(began + n * 1000, began + (n + 1) * 1000)) }] : [],
   )
 }
 
-/** What is on record, and how many people have more than one event for a gathering. */
+/** Counts stored sign-ins, events and audit rows, and members with more than one event for a gathering (`twice`). */
 export async function countSignIns(url: string) {
   const pool = openPool(url, 'owner', 1, 600_000)
   try {

@@ -1,4 +1,4 @@
-/** A client that does not give up: the same request again, with the same ids, until there is an answer that says what became of it. */
+/** An HTTP client that retries a request with the same ids until it gets a final response. */
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Journal } from './journal.ts'
 
@@ -25,8 +25,8 @@ export class Client {
   }
 
   /**
-   * Asks until it is answered with anything but "come back later".
-   * @returns undefined when the test ended first: then nobody knows what became of it, as in life
+   * Sends the request, and retries after a network error, 429 or 5xx.
+   * @returns undefined if the test ends first; the outcome is then unknown
    */
   async ask(person: Person, method: 'GET' | 'PUT', path: string, body?: unknown): Promise<Answer | undefined> {
     for (let attempt = 0; !this.#stopping.aborted; attempt += 1) {
@@ -36,7 +36,7 @@ export class Client {
         if (answer.status < 300) this.#journal.acknowledged += 1
         return answer
       }
-      // 503 says that something is away; any other 5xx is a fault of ours, whatever was killed.
+      // 503 is expected while a service is down. Any other 5xx is a bug, whichever process was killed.
       if (answer !== undefined && answer.status !== 503 && answer.status !== 429)
         this.#journal.wrong.push(`${method} ${path}: ${answer.status} ${answer.code ?? ''}`)
       await pause(Math.min(1000, 50 * 2 ** attempt) * (0.5 + Math.random()))
@@ -59,7 +59,7 @@ export class Client {
       const json = (await response.json()) as Record<string, unknown>
       return { status: response.status, code: typeof json['code'] === 'string' ? json['code'] : undefined, body: json }
     } catch {
-      // Refused, cut off or silent: the request may or may not have been done.
+      // Connection refused, reset or timed out: the request may or may not have taken effect.
       return undefined
     }
   }

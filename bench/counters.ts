@@ -1,4 +1,7 @@
-/** `npm run bench:counters [histories]`: the histories of three offline counters in server/test/counters.test.ts, 10,000 of them. `SEED` repeats a run. */
+/**
+ * `npm run bench:counters [histories]`: runs the simulation of three offline counters in server/test/counters.test.ts, 10,000 times by
+ * default. `SEED` repeats a run.
+ */
 import { liveMany } from './histories.ts'
 
 liveMany('server/test/counters.test.ts')

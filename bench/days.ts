@@ -1,8 +1,8 @@
 /**
- * `npm run test:days`: the demo is put and the stories are told as if it were another day: those on which calendars break.
- *   --only <words>   days whose name holds this
+ * `npm run test:days`: seeds the demo and runs the end-to-end tests with the clock set to dates that often break calendar logic.
+ *   --only <words>   only dates whose name contains these words
  *   --project <name> a project of vitest.config.ts, such as `server` or `pure`; may be repeated. Default: `stories` and `pages`
- *   further arguments go to vitest, for example the name of a story
+ *   Other arguments go to vitest, for example the name of a test file.
  */
 import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
@@ -16,7 +16,10 @@ const { values, positionals } = parseArgs({
 const projectRoot = fileURLToPath(new URL('..', import.meta.url))
 const year = new Date().getFullYear()
 
-/** The next time it is this, in Asia/Shanghai. @param of the day in a year, or undefined where the year has none */
+/**
+ * Returns the next occurrence of a date and time in Asia/Shanghai.
+ * @param of gives the date in a year, or undefined if that year has none
+ */
 function next(of: (year: number) => string | undefined, time: string): Date {
   for (let n = year; ; n += 1) {
     const moment = new Date(`${of(n)}T${time}:00+08:00`)
@@ -56,5 +59,5 @@ for (const [name, moment] of days.filter(([title]) => title.includes(values.only
   )
   if (status !== 0) red.push(`${name}: ${day}`)
 }
-console.log(red.length === 0 ? '\nEvery day is green' : `\nRed:\n${red.join('\n')}`)
+console.log(red.length === 0 ? '\nTests passed on all dates' : `\nFailed:\n${red.join('\n')}`)
 process.exitCode = red.length === 0 ? 0 : 1

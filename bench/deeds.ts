@@ -1,4 +1,4 @@
-/** What the clients of the kill test do: sign in, register members, hold gatherings from plan to confirmation. */
+/** The workload of the kill test: clients sign in to gatherings, register members, and take gatherings from planning to confirmation. */
 import { randomUUID } from 'node:crypto'
 import { checkCharacter } from '#rules'
 import { gatheringOf } from './callers.ts'
@@ -20,7 +20,7 @@ export interface Caller extends Person {
 export interface World {
   branches: Branch[]
   callers: Caller[]
-  /** Open gatherings of each branch. */
+  /** Number of open gatherings per branch. */
   rounds: number
 }
 
@@ -30,7 +30,7 @@ let members = 0
 const some = <T>(of: readonly T[]): T => of[Math.floor(Math.random() * of.length)] as T
 const minutesAgo = (minutes: number) => new Date(Date.now() - minutes * 60_000).toISOString()
 
-/** One deed after the other until the signal. */
+/** Performs random actions, one at a time, until `stopping` is aborted. */
 export async function keepBusy(client: Client, world: World, journal: Journal, stopping: AbortSignal): Promise<void> {
   while (!stopping.aborted) {
     const dice = Math.random()
@@ -64,7 +64,7 @@ async function signIn(client: Client, { branches, callers, rounds }: World, jour
   else refused(journal, 'sign-in', answer)
 }
 
-/** A number nobody has, with the right check character: born in 1900. */
+/** Returns a fictitious identity number (birth year 1900) with a valid check character. */
 function impossibleNumber(): string {
   const n = members++
   const day = new Date(Date.UTC(1900, 0, 1 + (n % 300))).toISOString().slice(0, 10).replaceAll('-', '')
@@ -97,14 +97,14 @@ async function register(client: Client, { organisationId, secretary }: Branch, j
   else refused(journal, 'member', answer)
 }
 
-/** Plan, start, roll-call, record by one person, confirmation by another. */
+/** Plans and starts a gathering. The recorder takes attendance and writes the minutes, and the secretary confirms them. */
 async function hold(client: Client, { organisationId, secretary, recorder }: Branch, journal: Journal): Promise<void> {
   const id = randomUUID()
   const path = `/organisations/${organisationId}/gatherings/${id}`
   const put = async (person: Person, what: string, body: unknown): Promise<Answer['body'] | undefined> => {
     const answer = await client.ask(person, 'PUT', `${path}${what}`, body)
     if (answer === undefined || answer.status === 200) return answer?.body
-    // The answer to a record may have been lost; it is then there already, under the next version.
+    // If the response to saving the minutes was lost, they are already stored and the retry fails with a stale version.
     const now = answer.code === 'STALE_VERSION' ? await client.ask(person, 'GET', path) : undefined
     if (now?.body['state'] === 'DRAFT_MINUTES') return now.body
     refused(journal, `gathering${what}`, answer)

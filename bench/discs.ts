@@ -1,4 +1,7 @@
-/** `npm run bench:discs [histories]`: the histories of discs in server/modules/core/exchange/protocol.test.ts, 10,000 of them. */
+/**
+ * `npm run bench:discs [histories]`: runs the simulation of exchange by disc in server/modules/core/exchange/protocol.test.ts, 10,000 times
+ * by default.
+ */
 import { liveMany } from './histories.ts'
 
 liveMany('server/modules/core/exchange/protocol.test.ts')

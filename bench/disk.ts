@@ -1,6 +1,6 @@
 /**
- * When the disk under a folder stood still: requests were under way and none of them ended. Nothing can be on disk in that time, so a slow
- * second of a server that waits for the disk can be told from one of the disk's own. Reads /proc/diskstats; elsewhere nothing is seen.
+ * Detects disk stalls: periods in which I/O requests are pending and none completes. No commit can finish during a stall, so this shows
+ * whether the disk caused a slow second. Reads /proc/diskstats, and detects nothing on other systems.
  */
 import { existsSync, readFileSync, statSync } from 'node:fs'
 
@@ -13,10 +13,10 @@ export class DiskWatch {
   readonly #timer: NodeJS.Timeout | undefined
   #before: { at: number; done: number; underWay: number } | undefined
 
-  /** @param folder whose disk is watched until `stop` */
+  /** @param folder its disk is monitored until `stop` is called */
   constructor(folder: string) {
     const { dev } = statSync(folder)
-    // As the kernel packs them for a process: twelve bits of the major number above eight of the minor.
+    // The kernel's device number has twelve bits of the major number above eight bits of the minor number.
     this.#device = `${Math.floor(dev / 256) % 4096}:${dev % 256}`
     if (existsSync(file)) this.#timer = setInterval(() => this.#look(), everyMilliseconds)
   }
@@ -25,7 +25,7 @@ export class DiskWatch {
     clearInterval(this.#timer)
   }
 
-  /** Milliseconds between two moments (ms since 1970) in which it stood still. */
+  /** Returns the stall time in milliseconds between two moments (ms since 1970). */
   stillIn(from: number, to: number): number {
     return this.#still.reduce((sum, still) => sum + Math.max(0, Math.min(to, still.to) - Math.max(from, still.from)), 0)
   }

@@ -1,4 +1,4 @@
-/** Strangers report 200 times a second, whatever they are answered, while members sign in to the platform and to their gatherings. */
+/** Measures members' sign-in and check-in latency while anonymous users send 200 reports per second, regardless of the responses. */
 import { randomInt, randomUUID } from 'node:crypto'
 import { once } from 'node:events'
 import { type AddressInfo, createServer, type Socket } from 'node:net'
@@ -25,7 +25,7 @@ interface Answered {
 
 type Address = Pick<Running, 'port'>
 
-/** A socket that refuses every report unread: sending to it costs the two cores what the strangers cost, and the server nothing. */
+/** Opens a socket that rejects every report unread. Sending to it shows the sender's own CPU cost, with no load on the server. */
 async function openSink(): Promise<Address> {
   const refusal = 'HTTP/1.1 503 Service Unavailable\r\ncontent-length: 2\r\n\r\n{}'
   const sink = createServer((socket) => socket.unref().on('data', (sent) => sent.includes('PUT /api/') && socket.write(refusal)))
@@ -33,10 +33,10 @@ async function openSink(): Promise<Address> {
   return sink.address() as AddressInfo
 }
 
-/** Connections that are kept open, as a proxy in front keeps them; by port. */
+/** Idle keep-alive connections by port, as a reverse proxy would keep them. */
 const idle = new Map<number, Socket[]>()
 
-/** A GET, or with a body a PUT unless told. */
+/** Sends a GET, or with a body a PUT unless `method` is given. */
 async function ask({ port }: Address, path: string, own: Record<string, string> = {}, sent?: object, method = 'PUT'): Promise<Answered> {
   const free = idle.get(port) ?? []
   idle.set(port, free)
@@ -49,7 +49,7 @@ async function ask({ port }: Address, path: string, own: Record<string, string> 
         sent,
       ])
     : request(sent ? method : 'GET', `/api${path}`, own, sent)
-  // Status 0: the connection was closed without an answer.
+  // Status 0 means that the connection closed without a response.
   const { status, body } = await send(socket.ref(), bytes).catch(() => ({ status: '0', body: '{}' }))
   free.push(socket.unref())
   if (status === '500') throw new Error(`${path}: ${body}`)
@@ -60,7 +60,7 @@ const anyAddress = () => `10.${randomInt(100, 200)}.${randomInt(256)}.${randomIn
 const anyNetwork = () => ({ 'x-forwarded-for': anyAddress() })
 const what = '桥头的垃圾堆了三天，很臭'
 
-/** As the phone does it: the photo travels once the platform says that it lacks it. */
+/** Submits a report as the phone does: it uploads the photo only after the server responds with FILE_MISSING. */
 async function report(server: Address, villages: string[], network = anyNetwork(), photo?: Buffer): Promise<Answered> {
   const id = randomUUID()
   const body = { secret: id, what, areaCode: villages[randomInt(villages.length)], fileIds: photo ? [id] : [] }
@@ -71,11 +71,11 @@ async function report(server: Address, villages: string[], network = anyNetwork(
   return file.status === 200 ? put() : file
 }
 
-/** Moments of one turn, in ms. Nobody comes on a steady beat, which would leave gaps that one can count on. */
+/** Returns random send times for one run, in ms. A fixed interval would leave unrealistic, predictable gaps. */
 const atRandom = (perSecond: number) =>
   Array.from({ length: seconds * perSecond }, () => Math.random() * seconds * 1000).sort((a, b) => a - b)
 
-/** @returns the status of each, and how many a second were accepted while it lasted */
+/** @returns every response's status, and the requests accepted per second during the flood */
 async function flood(one: () => Promise<Answered>): Promise<{ statuses: number[]; rate: number }> {
   const [began, sent] = [performance.now(), [] as Promise<Answered>[]]
   let accepted = 0
@@ -89,7 +89,9 @@ async function flood(one: () => Promise<Answered>): Promise<{ statuses: number[]
   return { rate: accepted / seconds, statuses: (await Promise.all(sent)).map(({ status }) => status) }
 }
 
-/** Members from a process of their own; each turn goes on where the last ended. @returns `draw` gives the next turns other moments */
+/**
+ * Starts member traffic in a separate process. Each `turn` continues at the row where the last one ended, and `draw` picks new send times.
+ */
 async function steady({ port }: Running, rows: Rows, template: string, perSecond: number, round: number) {
   const generator = new Generator()
   await generator.give(rows)
@@ -107,18 +109,21 @@ interface Turn {
   members: Measured[]
   statuses: number[]
   rate: number
-  /** Seconds that the slowest projection was behind when it ended. */
+  /** Lag of the slowest projection at the end of the run, in seconds. */
   behind: number
 }
 
-/** The median of these ratios, and between which the true one lies with 95 % certainty (by their ranks, whatever their distribution). */
+/** Formats the median ratio with its 95 % confidence interval, which is rank-based and assumes no distribution. */
 function within(ratios: number[]): string {
   const sorted = ratios.toSorted((a, b) => a - b)
   const outside = Math.max(0, Math.floor((sorted.length - 1 - 1.96 * Math.sqrt(sorted.length)) / 2))
   return `${times(median(sorted))} (${[sorted[outside], sorted.at(-1 - outside)].map((ratio = 0) => ratio.toFixed(2)).join('–')})`
 }
 
-/** Rounds in which the same members come at the same moments: in quiet, beside the sender alone, and in each burst, in random order. @returns Markdown */
+/**
+ * Each round repeats the same member traffic in random order: without other load, with only the sender running, and during each flood.
+ * @returns Markdown
+ */
 export async function measureFlood(
   place: Place,
   server: Running,
@@ -209,7 +214,10 @@ export async function measureFlood(
   ].join('\n\n')
 }
 
-/** Others join one report, sixteen at a time and each with a telephone; then the centre assigns it. @returns Markdown */
+/**
+ * Users with phone numbers join one report, sixteen at a time. Then the centre assigns the report.
+ * @returns Markdown
+ */
 export async function measureJoining(server: Running, { officers }: Samples): Promise<string> {
   async function timed(path: string, headers?: Record<string, string>, sent?: object) {
     const began = performance.now()

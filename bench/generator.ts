@@ -1,4 +1,4 @@
-/** The load, in a process of its own so that it never shares an event loop with what it measures. */
+/** The load generator. It runs in its own process, so it never shares an event loop with the measured code. */
 import { ask, open } from './socket.ts'
 import type { Load, Measured, Rows } from './load.ts'
 
@@ -12,7 +12,7 @@ process.on('message', (message: { rows: Rows } | { load: Load }) => {
 })
 process.on('disconnect', () => process.exit(0))
 
-/** What one run counts. */
+/** Statistics of one run. */
 class Counts {
   readonly began = performance.now()
   readonly milliseconds: number[] = []
@@ -36,7 +36,7 @@ async function run(load: Load): Promise<Measured> {
   const counts = new Counts()
   const end = counts.began + load.seconds * 1000
   let next = load.from
-  /** When a steady rate is asked for, the n-th request may not start before its time. */
+  /** At a fixed rate, returns the earliest start time of the next request. */
   const due = () => {
     if (load.perSecond === undefined) return 0
     const n = next - load.from
@@ -53,12 +53,12 @@ async function run(load: Load): Promise<Measured> {
       for (let at = performance.now(); at < end; at = performance.now()) {
         const start = due()
         if (start >= end) break
-        // Taken before the wait, or all idle connections would wait for the same moment.
+        // Claim the position before waiting, or all idle connections would wait for the same start time.
         const text = fill(next++)
         if (start > at) await new Promise((resolve) => setTimeout(resolve, start - at))
         const sent = performance.now()
         const { status, body } = await ask(line, text)
-        // With a steady rate the wait for a free connection counts too: the caller waited.
+        // At a fixed rate, latency includes the wait for a free connection, because a real caller would wait too.
         counts.answered(status, performance.now() - (load.perSecond === undefined ? sent : Math.max(start, counts.began)), body)
       }
       line.destroy()
@@ -68,7 +68,7 @@ async function run(load: Load): Promise<Measured> {
   const share = (part: number) => sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * part))] ?? 0
   const seconds = (performance.now() - counts.began) / 1000
   const ok = Object.entries(counts.statuses).reduce((sum, [status, n]) => sum + (status.startsWith('2') ? n : 0), 0)
-  // The last second is not a whole one.
+  // Leave out the last, incomplete second.
   const eachSecond = Array.from({ length: Math.floor(load.seconds) }, (_none, n) => counts.perSecond[n] ?? 0)
   return {
     next,

@@ -1,19 +1,22 @@
-/** Reports through the real routing and the real machine. Only the people are invented: they know the true owner, and the routing never sees it. */
+/**
+ * Simulates report hand-overs with the real routing rules and state machine. Only the people are simulated. They may know the true owner,
+ * which the routing never sees.
+ */
 import { SeededRandom } from '#rules'
 import { after, type Answers, type Life, machineStep, refusalOf, stateOf, waitsFor } from '#procedures'
 import { findProcedure } from '#procedures/definitions'
 import { categories, isBarred, route, type Unit, units, usualBook } from '#procedures/reports'
 import { number, table } from './table.ts'
 
-/** Per cent. The first two are asked for; the others are guesses, made before the first run. */
+/** Probabilities in per cent. The first two come from the requirements; the others are guesses made before the first run. */
 const assumed = {
   wrongCategory: 30,
   wrongPlace: 5,
-  /** The true owner is not the one that the book names for the true category and ground. */
+  /** The routing rules name the wrong owner, even for the correct category and land ownership. */
   bookErrs: 10,
-  /** Of wrong categories, grounds and places, before the first assignment. */
+  /** The centre corrects a wrong category, land ownership or place before the first assignment. */
   centreCorrects: 50,
-  /** A unit that returns a report names its owner; otherwise any other unit. */
+  /** A unit that returns a report names the true owner. Otherwise it names a random other unit. */
   unitKnows: 70,
   ownerDenies: 0,
   committeeKnows: 95,
@@ -27,13 +30,13 @@ const varied: [name: string, Partial<typeof assumed>][] = [
   ['units know the owner in 60 %', { unitKnows: 60 }],
   ['units know the owner in 50 %', { unitKnows: 50 }],
   ['units guess', { unitKnows: 0 }],
-  ['the book errs in 25 %', { bookErrs: 25 }],
+  ['routing rules are wrong in 25 %', { bookErrs: 25 }],
   ['owners return 10 % of their own', { ownerDenies: 10 }],
   ['the centre corrects nothing, and units guess', { centreCorrects: 0, unitKnows: 0 }],
 ]
 
 const inShares = (shares: Record<string, number>) => Object.entries(shares).flatMap(([name, n]) => Array<string>(n).fill(name))
-/** `presumed`: the ground that the server fills in. */
+/** `presumed` is the land ownership that the server fills in by default. */
 const town = { area: '532301102006', presumed: 'PUBLIC', grounds: inShares({ PUBLIC: 65, ESTATE: 25, HIGHWAY: 5, RIVER: 5 }) }
 const village = { area: '532301102201', presumed: 'COLLECTIVE', grounds: inShares({ COLLECTIVE: 70, PUBLIC: 10, HIGHWAY: 12, RIVER: 8 }) }
 const [percentInTowns, percentAbroad] = [70, 20]
@@ -45,7 +48,7 @@ const opened: Life = {
   entries: [{ step: 'open', side: 'reporter', who: '', on, state: 'NEW' }],
 }
 
-/** One report until it is fixed. `final` and `contested` are brought as in server/modules/public-services/reports/steps.ts. */
+/** Simulates one report until it is fixed. Sets `final` and `contested` as server/modules/public-services/reports/steps.ts does. */
 function live(dice: SeededRandom, odds: typeof assumed) {
   const defined = findProcedure('report')
   if (defined === undefined) throw new Error('no procedure for reports')
@@ -70,7 +73,7 @@ function live(dice: SeededRandom, odds: typeof assumed) {
     if (next) take(next, 'machine')
   }
 
-  // Each round gives it to another holder; the centre and the committee are holders too.
+  // Each iteration hands the report to another holder. The centre and the committee count as holders too.
   for (; ; handovers += 1) {
     const [side] = waitsFor(defined, life).keys()
     const unit = life.answers['to']
@@ -99,7 +102,10 @@ function live(dice: SeededRandom, odds: typeof assumed) {
   }
 }
 
-/** @param count reports as assumed; a tenth of it for each other row @returns Markdown */
+/**
+ * @param count reports in the default scenario; every other scenario uses a tenth
+ * @returns Markdown
+ */
 export function simulateHandovers(count: number): string {
   const rows = varied.map(([name, other], n) => {
     const [dice, odds] = [new SeededRandom('hand-overs'), { ...assumed, ...other }]

@@ -1,4 +1,7 @@
-/** A test that lives a few random histories, with as many as the command line says: 10,000 unless told. */
+/**
+ * Runs a simulation test with the number of random histories given on the command line (default 10,000). Only tests with "histories" in the
+ * title run.
+ */
 import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 

@@ -88,7 +88,7 @@ function send({ port }: Running, headers: Headers, operation: Operation, { param
   })
 }
 
-/** @throws Error when the call is refused */
+/** @throws Error if the server rejects the call */
 async function call<O extends Operation>(server: Running, headers: Headers, operation: O, request: Request): Promise<ReturnsOf<O>> {
   const response = await send(server, headers, operation, request)
   if (!response.ok) throw new Error(`${operation.id}: ${response.status} ${await response.text()}`)
@@ -103,7 +103,11 @@ const uploadOf = ({ topId }: Installation, kind: imports.ImportKind, body: Buffe
 
 const secondsSince = (start: number) => (performance.now() - start) / 1000
 
-/** From the upload to the last stored row; posts include their approval. @returns seconds @throws Error unless every row is added */
+/**
+ * Times an import from the upload to the last stored row, including approval for posts.
+ * @returns seconds
+ * @throws Error unless every row is added
+ */
 async function importWorkbook(installation: Installation, kind: imports.ImportKind, file: Buffer, rows: number): Promise<number> {
   const { server, importer, approver } = installation
   const start = performance.now()

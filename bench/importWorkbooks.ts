@@ -1,4 +1,4 @@
-/** Invented workbooks for `npm run bench:import`. At scale 1: 820 organisations, 14,000 members and 1,400 posts. */
+/** Generates fictitious workbooks for `npm run bench:import`. At scale 1: 820 organisations, 14,000 members and 1,400 posts. */
 import { PassThrough } from 'node:stream'
 import { buffer } from 'node:stream/consumers'
 import exceljs from 'exceljs'
@@ -63,7 +63,7 @@ export function rosterWorkbook(sizes: Sizes): Promise<Buffer> {
   })
 }
 
-/** A secretary for every branch, then a recorder for as many as there are posts left. */
+/** Lists a secretary for every branch, then recorders for the remaining posts. */
 export function postsWorkbook(sizes: Sizes): Promise<Buffer> {
   const branches = branchesOf(sizes)
   return writeSheet(['姓名', '手机号', '所在党组织', '岗位'], sizes.posts, (n) => {

@@ -1,12 +1,15 @@
-/** What the clients of the kill test were told is done. Everything in it must be found once afterwards, and nothing else may be half there. */
+/**
+ * The writes that the server acknowledged during the kill test. Afterwards each must be stored exactly once, and no other write may be
+ * partial.
+ */
 export class Journal {
-  /** `member gathering` of each acknowledged sign-in. */
+  /** Member id and gathering id of each acknowledged sign-in, separated by a space. */
   readonly signIns = new Set<string>()
-  /** Name of each acknowledged member. */
+  /** Names of acknowledged members, by id. */
   readonly members = new Map<string, string>()
-  /** Gatherings by the last step that was acknowledged. */
+  /** The last acknowledged state of each gathering, by id. */
   readonly gatherings = new Map<string, 'PLANNED' | 'IN_PROGRESS' | 'DRAFT_MINUTES' | 'CONFIRMED'>()
-  /** Answers nobody should get, whatever is killed. */
+  /** Failures that must not occur, whichever process is killed. */
   readonly wrong: string[] = []
   acknowledged = 0
   retries = 0

@@ -1,6 +1,6 @@
 /**
- * `npm run t:kill [rounds]`: kills the server, PostgreSQL or one of its connections at random moments under load, starts it again, and goes
- * on with the same ids. In the end every acknowledged write must be there once and nothing by halves. Ends with 1 if not.
+ * `npm run t:kill [rounds]`: kills the server, PostgreSQL or one database connection at random moments under load, and restarts it. Clients
+ * retry with the same ids. Exits with 1 unless every acknowledged write is stored once and no write is partial.
  */
 import { setTimeout as pause } from 'node:timers/promises'
 import { createHookRegistry, openPool, readSecrets, rebuild, sql, transact, withHooks, Witness } from '#platform'
@@ -54,7 +54,7 @@ try {
   await place.close()
 }
 
-/** Looks with the witness that was killed with the server each time. */
+/** Runs the consistency checks. Restarts the audit witness first, because it stops with the server. */
 async function look(): Promise<Finding[]> {
   const secrets = readSecrets(undefined, place.dataDir)
   const witness = startWitness(place.dataDir)
@@ -66,7 +66,7 @@ async function look(): Promise<Finding[]> {
   }
 }
 
-/** A small province, its rollups and duties as a first start makes them. */
+/** Builds a small province, with rollups and duties as after a first start. */
 async function prepare(): Promise<World> {
   await buildProvince(place.url, { branches: 40, members: 800, gatherings: 400 })
   const { rows } = await addCallers(place, { members: 800, rounds: openRounds })
@@ -104,7 +104,7 @@ async function kill(kind: (typeof kinds)[number]): Promise<void> {
   if (kind === 'a connection') {
     const backends = childrenOf(await postmasterOf(place.url), 'yigongli')
     const one = backends[Math.floor(Math.random() * backends.length)]
-    // PostgreSQL then ends all of its connections, recovers and goes on by itself.
+    // PostgreSQL then closes all connections and recovers by itself.
     if (one !== undefined) process.kill(one, 'SIGKILL')
     return
   }
@@ -116,7 +116,7 @@ async function kill(kind: (typeof kinds)[number]): Promise<void> {
   if (kind !== 'PostgreSQL') server = await startServer(place.dataDir, place.url, { port })
 }
 
-/** The next round begins when the clients get on again; a server that ended by itself is a fault. */
+/** Waits until the clients' requests succeed again. Records a failure if the server exits by itself. */
 async function progress(kind: string): Promise<void> {
   const before = journal.acknowledged
   const deadline = Date.now() + 60_000
@@ -125,7 +125,7 @@ async function progress(kind: string): Promise<void> {
       journal.wrong.push(`the server ended by itself after ${kind} was killed`)
       server = await startServer(place.dataDir, place.url, { port })
     }
-    if (Date.now() > deadline) throw new Error(`nothing is answered a minute after ${kind} was killed`)
+    if (Date.now() > deadline) throw new Error(`no recovery within a minute after ${kind} was killed`)
     await pause(20)
   }
 }
@@ -135,11 +135,11 @@ function report(findings: readonly Finding[]): void {
   const seconds = (performance.now() - began) / 1000
   const killed = [...done].map(([kind, n]) => `${kind} ${n} ×`).join(', ')
   console.log(
-    `Killed: ${killed}. ${number(journal.acknowledged)} requests acknowledged, ${number(journal.retries)} sent again, ${number(seconds)} s.\n`,
+    `Killed: ${killed}. ${number(journal.acknowledged)} requests acknowledged, ${number(journal.retries)} retries, ${number(seconds)} s.\n`,
   )
   console.log(
     table(
-      ['what must not be', 'looked at', 'found'],
+      ['violation', 'checked', 'found'],
       findings.map(({ question, looked, wrong }) => [question, number(looked), String(wrong)]),
     ),
   )

@@ -1,4 +1,4 @@
-/** Screens, lists and searches over the whole province: what one person waits for, asking alone and four at a time. */
+/** Measures the latency of dashboards, lists and searches across the province, with one caller and with four. */
 import { openPool, sql, transact } from '#platform'
 import { type Generator, type Measured, request, type Rows } from './load.ts'
 import type { Running } from './server.ts'
@@ -6,14 +6,14 @@ import type { Running } from './server.ts'
 interface Asked {
   name: string
   path: string
-  /** Who asks: administrators at these levels of the tree (1 province … 4 township), or secretaries of branches. */
+  /** Tree levels of the callers: administrators from 1 (province) to 4 (township), and 5 for branch secretaries. */
   levels: number[]
-  /** What is typed, in turn. */
+  /** Search terms, used in rotation. */
   typed?: string[]
 }
 
 const everywhere = [1, 2, 3, 4, 5]
-/** Characters, pinyin and initials; rare and frequent, and one that nobody has. */
+/** Characters, pinyin and initials: rare terms, frequent terms and one without matches. */
 const places = ['金水河', '茶叶合作社', '党支部', '小学', 'jinping', 'xishan', 'jp', 'dzb', '查无此处']
 const people = ['张建', '和', 'zhangjian', 'wangxiu', 'lzq', '查无此人']
 
@@ -33,12 +33,25 @@ export const lists: Asked[] = [
     path: '/organisations/{0}/gatherings?kind=THEME_DAY&from=2026-03-01&until=2026-03-31',
     levels: everywhere,
   },
-  { name: 'gatherings: words of every fourth title', path: '/organisations/{0}/gatherings?q={3}', levels: everywhere, typed: ['主题党日'] },
-  { name: 'gatherings: words of no title', path: '/organisations/{0}/gatherings?q={3}', levels: everywhere, typed: ['查无此会'] },
-  { name: 'gatherings: words of a year ago only', path: '/organisations/{0}/gatherings?q={3}', levels: everywhere, typed: ['2025-11'] },
+  {
+    name: 'gatherings: search, a word in every fourth title',
+    path: '/organisations/{0}/gatherings?q={3}',
+    levels: everywhere,
+    typed: ['主题党日'],
+  },
+  { name: 'gatherings: search, an absent word', path: '/organisations/{0}/gatherings?q={3}', levels: everywhere, typed: ['查无此会'] },
+  {
+    name: 'gatherings: search, a word last used a year ago',
+    path: '/organisations/{0}/gatherings?q={3}',
+    levels: everywhere,
+    typed: ['2025-11'],
+  },
 ]
 
-/** One list, after a second in which it is asked and not measured. @param connections how many ask at the same time */
+/**
+ * Measures one list after a one-second warm-up.
+ * @param connections number of concurrent callers
+ */
 export async function measureList(
   generator: Generator,
   server: Running,
@@ -50,7 +63,7 @@ export async function measureList(
   return result
 }
 
-/** @param connections how many ask at the same time */
+/** @param connections number of concurrent callers */
 export async function measureLists(
   generator: Generator,
   server: Running,
@@ -72,7 +85,7 @@ export async function measureLists(
   return measured
 }
 
-/** One or two people of each level, the same at each call. */
+/** Returns up to three users per level, the same on every call. */
 async function listLeaders(url: string): Promise<{ level: number; row: string[] }[]> {
   const pool = openPool(url, 'owner', 1)
   try {

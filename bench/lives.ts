@@ -1,4 +1,7 @@
-/** `npm run bench:lives [histories]`: the histories of members in server/test/membershipSimulation.test.ts, 10,000 of them. `SEED` repeats a run. */
+/**
+ * `npm run bench:lives [histories]`: runs the simulation in server/test/membershipSimulation.test.ts, 10,000 times by default. `SEED`
+ * repeats a run.
+ */
 import { liveMany } from './histories.ts'
 
 liveMany('server/test/membershipSimulation.test.ts')

@@ -1,13 +1,13 @@
-/** The load generator as seen from the measurement: rows are handed over once, then runs are asked for. */
+/** Controls the load generator process: send it the rows once, then request runs. */
 import { type ChildProcess, fork } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 
-/** Values for the places `{0}`, `{1}` … of a request, a row a caller. */
+/** Values for the placeholders `{0}`, `{1}` … of a request template, one row per caller. */
 export type Rows = string[][]
 
 export interface Load {
   port: number
-  /** The request as it travels, with `{0}` … from the row and `{r}` for the round: how often all rows have been gone through. */
+  /** The raw HTTP request. `{0}` … are filled from the row. `{r}` is the round, which increases after each pass through all rows. */
   template: string
   connections: number
   seconds: number
@@ -15,39 +15,39 @@ export interface Load {
   from: number
   /** Round at position 0. */
   round: number
-  /** A steady rate; absent: as fast as the answers come. */
+  /** A fixed request rate. If absent, each connection sends as soon as it has a response. */
   perSecond?: number
-  /** With `perSecond`: when each request is due, in ms from the beginning; absent: on a steady beat. */
+  /** With `perSecond`: each request's send time in ms from the start. If absent, requests are evenly spaced. */
   moments?: number[]
 }
 
 export interface Measured {
   /** Position after the last request. */
   next: number
-  /** Answers with a status of 200 to 299. */
+  /** Number of 2xx responses. */
   ok: number
-  /** Answers that said: this was there already. */
+  /** Number of responses that reported a duplicate request. */
   repeated: number
-  /** When it began, ms since 1970. */
+  /** Start time, in ms since 1970. */
   began: number
   seconds: number
   perSecond: number
   slowestSecond: number
-  /** Answers in each whole second. */
+  /** Number of responses in each complete second. */
   eachSecond: number[]
   p50: number
   p95: number
   p99: number
   worst: number
   statuses: Record<string, number>
-  /** The first answers that were not fine. */
+  /** The first three responses that were not 2xx. */
   strange: string[]
 }
 
-/** Characters that the places become which may stand in a body; `callers.ts` says what they are. */
+/** Length of the value of each placeholder that may occur in a body, needed for `content-length`. See `callers.ts` for the columns. */
 const lengths: Record<string, number> = { '{0}': 36, '{1}': 12, '{2}': 36, '{5}': 12, '{7}': 18, '{8}': 12, '{r}': 3 }
 
-/** A request of HTTP/1.1 as text. */
+/** Builds a raw HTTP/1.1 request. */
 export function request(method: string, path: string, headers: Record<string, string> = {}, body?: unknown): string {
   const text = body === undefined ? '' : JSON.stringify(body)
   const length = Buffer.byteLength(text.replaceAll(/\{\w\}/g, (place) => '0'.repeat(lengths[place] ?? 0)))

@@ -1,13 +1,10 @@
-/**
- * Processor time, which says what a request costs even while others use the machine. Linux only; elsewhere everything costs 0.
- * Ticks of /proc are hundredths of a second.
- */
+/** Measures CPU time, which shows a request's cost even on a busy machine. Linux only; other systems report 0. A tick in /proc is 10 ms. */
 import { readdirSync, readFileSync } from 'node:fs'
 import pg from 'pg'
 
 interface Stat {
   parent: number
-  /** Own user and system time, and that of children that have ended, in ticks. */
+  /** User plus system time in ticks: `own` for the process, `ended` for its exited children. */
   own: number
   ended: number
 }
@@ -27,10 +24,10 @@ function statOf(pid: number | string): Stat | undefined {
   }
 }
 
-/** Milliseconds of processor time a process has used. */
+/** Returns a process's CPU time in milliseconds. */
 export const processorOf = (pid: number): number => (statOf(pid)?.own ?? 0) * 10
 
-/** The postmaster of the server at this address. */
+/** Returns the process id of the PostgreSQL postmaster at `url`. */
 export async function postmasterOf(url: string): Promise<number> {
   const client = new pg.Client({ connectionString: url })
   await client.connect()
@@ -40,14 +37,14 @@ export async function postmasterOf(url: string): Promise<number> {
   return parent
 }
 
-/** Processes of a postmaster whose command line names this, for example a user. */
+/** Lists the postmaster's child processes whose command line contains `named`, for example a user name. */
 export const childrenOf = (postmaster: number, named: string): number[] =>
   readdirSync('/proc').flatMap((name) => {
     if (!/^\d+$/.test(name) || statOf(name)?.parent !== postmaster) return []
     return readFileSync(`/proc/${name}/cmdline`, 'utf8').includes(named) ? [Number(name)] : []
   })
 
-/** Milliseconds of processor time PostgreSQL has used with all its processes. */
+/** Returns the CPU time of all PostgreSQL processes in milliseconds. */
 export function processorOfPostgres(postmaster: number): number {
   const own = statOf(postmaster)
   if (own === undefined) return 0

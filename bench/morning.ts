@@ -1,6 +1,6 @@
 /**
- * The morning of a national day of meetings: 30 % of all members sign in within ten minutes, most of them online, the others back in range with what
- * their phone wrote down; every such act is sent a second time, as a phone does that never got the answer.
+ * Simulates the morning of a national meeting day: 30 % of all members check in within ten minutes. Most are online; the others send
+ * offline commands when they reconnect. Each offline command is sent twice, as if the response had been lost.
  */
 import { setTimeout as pause } from 'node:timers/promises'
 import { signInTemplate, countSignIns } from './checkins.ts'
@@ -11,9 +11,9 @@ import { memoryOf, type Running } from './server.ts'
 /** 2.3 million × 30 % / 600 s. */
 const perSecond = 1150
 const shareOfReplays = 0.25
-/** Seconds after which an act is sent again. */
+/** Delay before an offline command is sent again, in seconds. */
 const again = 3
-/** What one generator uses of the rounds at most. */
+/** Returns the maximum number of rounds that one generator uses. */
 export const roundsOfAMorning = (minutes: number, callers: number): number => Math.ceil((perSecond * 60 * minutes) / callers)
 
 const gathering = gatheringOf(row.branch, '{r}')
@@ -36,7 +36,7 @@ export interface Morning {
   online: Measured
   replayed: Measured
   again: Measured
-  /** Sign-ins, events and audit rows that were added; how many people have more than one event for a gathering. */
+  /** Added sign-ins. `events` and `audits` count added rows too; `twice` counts members with more than one event for a gathering. */
   rows: number
   events: number
   audits: number
@@ -45,7 +45,7 @@ export interface Morning {
   memory: number[]
 }
 
-/** @param first the first round nobody has signed in to; those online begin there, those back in range as many rounds later */
+/** @param first the first round without sign-ins. Online callers start there, offline callers `roundsOfAMorning` rounds later. */
 export async function measureMorning(server: Running, rows: Rows, first: number, minutes: number, url: string): Promise<Morning> {
   const generators = [new Generator(), new Generator(), new Generator()] as const
   for (const generator of generators) await generator.give(rows)

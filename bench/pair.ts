@@ -1,4 +1,4 @@
-/** Two servers measured in turns, A B A B …, so that whatever else the machine does falls on both. */
+/** Measures the real server and the baseline in alternating runs (A B A B …), so that background load affects both equally. */
 import type { Generator, Measured } from './load.ts'
 import { processorOf, processorOfPostgres } from './meter.ts'
 import type { Running } from './server.ts'
@@ -6,23 +6,23 @@ import type { Running } from './server.ts'
 export interface Side {
   server: Running
   template: string
-  /** Round in which this side begins at the first row; it goes on from where it stopped. */
+  /** The round in which this server starts at the first row. Each run continues where the previous one stopped. */
   round: number
 }
 
 export interface Turns {
   turns: number
-  /** Length of a turn. */
+  /** Duration of one run. */
   seconds: number
   /**
-   * Waits until work that goes on after the answers (projections) has ended, so that it does not fall on the other side; its processor time
-   * counts as ours.
+   * Waits for background work (projections) to finish, so that it does not slow down the baseline. Its CPU time counts towards the real
+   * server.
    */
   settle: () => Promise<void>
   postmaster: number
 }
 
-/** One turn, and the processor time it took of the server and of PostgreSQL, in microseconds a request. */
+/** One run, with the CPU time of the server and of PostgreSQL in microseconds per request. */
 export type Turn = Measured & { serverMicroseconds: number; postgresMicroseconds: number }
 
 export interface Pair {
@@ -31,7 +31,7 @@ export interface Pair {
 }
 
 const connections = 64
-/** The first seconds of a process go into translating its code. */
+/** Time for the JIT compiler to warm up. */
 const warmUpSeconds = 8
 
 export async function measurePair(
@@ -65,7 +65,7 @@ export async function measurePair(
 
 export const median = (values: readonly number[]): number => [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)] ?? 0
 
-/** Median of the ratios of neighbouring turns. */
+/** Returns the median throughput ratio of adjacent runs. */
 export const ratioOf = ({ ours, bare }: Pair): number => median(ours.map((measured, i) => measured.perSecond / (bare[i]?.perSecond ?? 1)))
 
 export const rateOf = (side: readonly Measured[]): number => median(side.map((measured) => measured.perSecond))

@@ -1,6 +1,6 @@
 /**
- * `npm run bench:pass`: what it costs a real browser to verify activity passes without a network: 20,000 presentations of as many holders, against
- * three full status lists, in turns with the bare signature checks of the same bytes. Prints Markdown.
+ * `npm run bench:pass`: measures offline verification of activity passes in a real browser. Verifies presentations of 20,000 holders
+ * against three full status lists, alternating with a baseline that checks only the signatures. Prints Markdown.
  */
 import { fileURLToPath } from 'node:url'
 import { decode, encode, Tagged } from 'cborg'
@@ -25,19 +25,19 @@ import { median } from './pair.ts'
 import { machine, number, table, times } from './table.ts'
 
 const presentations = 20_000
-/** Verified by turns of so many, ours and bare. */
+/** Presentations per batch. Full verification and the baseline alternate by batch. */
 const turn = 1000
-/** Of a slow phone, whose processor is so many times slower. */
+/** CPU throttling factor that imitates a slow phone. */
 const slowness = 4
 const slowTurns = 2
 const origin = 'http://localhost'
 const ecdsa = { name: 'ECDSA', namedCurve: 'P-256' } as const
 
-/** What is checked: the text of the code, and the same as bare signatures. */
+/** One presentation: the QR code's text, and its raw signatures for the baseline. */
 interface Shown {
   text: string
   holder: JsonWebKey
-  /** To be signed and signature, base64: of the pass, and of the proof. */
+  /** Signed bytes and signature in base64, first of the pass and then of the holder proof. */
   bare: [string, string, string, string]
 }
 
@@ -61,7 +61,7 @@ async function make(index: number, places: readonly number[]): Promise<Shown> {
   return { text, holder: contentOf(pass).holder ?? holder, bare: [...partsOf(pass, new Uint8Array()), ...partsOf(proof, context)] }
 }
 
-/** The pass library as the page gets it, one script. */
+/** Bundles the pass library into one browser script. */
 async function bundle(): Promise<string> {
   const built = await build({
     configFile: false,
@@ -78,19 +78,19 @@ async function bundle(): Promise<string> {
   return first.output[0].code
 }
 
-/** What the page has of the pass library. */
+/** The functions of the pass library that the page uses. */
 interface Library {
   openTrust: typeof openTrust
   verify: typeof verify
 }
 
 interface Turn {
-  /** Milliseconds a presentation. */
+  /** Milliseconds per presentation. */
   ours: number
   bare: number
 }
 
-/** In the page: opens the bundle, fetches what is to be checked, and says how long the opening took, milliseconds. */
+/** Opens the trust bundle and fetches the presentations in the page. Returns the time to open the bundle, in milliseconds. */
 const prepare = (page: Page) =>
   page.evaluate(async () => {
     const here = globalThis as unknown as {
@@ -113,7 +113,7 @@ const prepare = (page: Page) =>
     return opened
   })
 
-/** In the page: so many presentations one after another, then the bare signatures of the same. */
+/** Verifies `count` presentations in sequence in the page, then only their signatures. */
 const take = (page: Page, from: number, count: number, at: number): Promise<Turn> =>
   page.evaluate(
     async ([first, many, time]) => {
@@ -136,7 +136,7 @@ const take = (page: Page, from: number, count: number, at: number): Promise<Turn
       for (const { key, parts } of bare.slice(first, first + many)) {
         const both =
           (await crypto.subtle.verify(how, issuer, parts[1], parts[0])) && (await crypto.subtle.verify(how, key, parts[3], parts[2]))
-        if (!both) throw new Error('a bare signature does not fit')
+        if (!both) throw new Error('a baseline signature is invalid')
       }
       const ended = performance.now()
       return { ours: (between - began) / many, bare: (ended - between) / many }
@@ -158,7 +158,7 @@ for (let index = 0; index < presentations; index += 1) shown.push(await make(ind
 
 const browser = await launch()
 const page = await browser.newPage()
-// A page on localhost may use Web Crypto; nothing listens there, the browser is answered here.
+// Pages on localhost may use Web Crypto. No server listens there: the route below responds to the browser.
 const script = await bundle()
 await page.route(`${origin}/**`, (route) => {
   const { pathname } = new URL(route.request().url())
@@ -187,7 +187,7 @@ const row = (name: string, of: readonly Turn[]) => [
 console.log(`${number(presentations)} presentations of one issuer, each of another holder. ${machine()}\n`)
 console.log(
   table(
-    ['verifying a presentation in the browser', 'median', 'slowest turn', 'its two signatures alone', 'ratio'],
+    ['verifying a presentation in the browser', 'median', 'slowest batch', 'its two signatures alone', 'ratio'],
     [row('this machine', turns), row(`the page’s thread ${slowness} × slower`, slow)],
   ),
 )

@@ -1,4 +1,4 @@
-/** A place to measure in: a data folder with its own PostgreSQL, every commit on disk as in production. */
+/** The benchmark environment: a data folder with its own PostgreSQL, using durable commits as in production. */
 import { chmod, mkdir, mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -9,13 +9,13 @@ import { startPostgres } from '../server/postgres.ts'
 export interface Place {
   dataDir: string
   url: string
-  /** Starts PostgreSQL again, after it was killed. */
+  /** Restarts PostgreSQL after it was killed. */
   restart(): Promise<void>
-  /** Ends PostgreSQL, and removes the folder unless it was named. */
+  /** Stops PostgreSQL, and removes the folder if it is temporary. */
   close(): Promise<void>
 }
 
-/** @param kept folder to use and keep; absent: a temporary one */
+/** Starts and migrates PostgreSQL. Uses and keeps the folder `kept` if given, otherwise a temporary folder. */
 export async function openPlace(kept?: string): Promise<Place> {
   const dataDir = kept ?? (await mkdtemp(join(tmpdir(), 'yigongli-bench-')))
   await mkdir(dataDir, { recursive: true })

@@ -1,4 +1,4 @@
-/** Builds the organisations, members and gatherings of a province, set-based; the people are invented and their numbers impossible. */
+/** Generates a province's organisations, members and gatherings with bulk SQL. The people and their identity numbers are fictitious. */
 import { randomUUID } from 'node:crypto'
 import { areas, listLevel } from '#modules/directory/areas'
 import { addOrganisations, type NewOrganisation, pathUnder, recountAll } from '#modules/directory/organisations'
@@ -12,10 +12,13 @@ export interface Size {
   gatherings: number
 }
 
-/** Kinds of branches of a village; their names make the searches realistic. */
+/** Name suffixes of a village's branches. They make searches realistic. */
 const branchNames = ['党支部', '第一党支部', '第二党支部', '第三党支部', '养殖协会党支部', '茶叶合作社党支部', '小学党支部', '卫生院党支部', '退休干部党支部', '企业联合党支部'] // prettier-ignore
 
-/** Builds what is missing, each step in one transaction. @returns seconds each step took, empty when all was there */
+/**
+ * Generates the missing data, one transaction per step.
+ * @returns the duration of each step that ran, in seconds
+ */
 export async function buildProvince(url: string, size: Size): Promise<{ step: string; seconds: number }[]> {
   const pool = withHooks(openPool(url, 'owner', 1, 3_600_000), createHookRegistry(modules))
   const took: { step: string; seconds: number }[] = []
@@ -42,7 +45,7 @@ export async function buildProvince(url: string, size: Size): Promise<{ step: st
   return took
 }
 
-/** Visibility map and statistics, as autovacuum would have brought them after a while; and what building left to be written is on disk. */
+/** Updates the visibility map and statistics as autovacuum eventually would, then flushes pending writes to disk. */
 export async function vacuum(url: string): Promise<void> {
   const pool = openPool(url, 'owner', 1, 3_600_000)
   const client = await pool.connect()
@@ -53,8 +56,8 @@ export async function vacuum(url: string): Promise<void> {
 }
 
 /**
- * Rows that follow from rows just written need no look at the foreign keys, and indexes are made once in the end: without it a full
- * province takes hours. Indexes of a table that others follow (primary keys) stay.
+ * Runs `work` without foreign key checks, because generated rows are correct by construction. For large tables, drops the schema's indexes
+ * and rebuilds them afterwards, except those behind constraints. Without this, a full province takes hours.
  */
 export async function inBulk(ctx: Context, table: string, work: () => Promise<unknown>): Promise<void> {
   const [schema = ''] = table.split('.')
@@ -124,7 +127,7 @@ async function addTree(ctx: Context, branches: number): Promise<void> {
     select id, 1, current_date - 400, current_date + 1400 from organisations.organisation`)
 }
 
-/** Branches with a number that spreads what is random over them. */
+/** SQL for all branches, numbered so that generated values vary between them. */
 const branchesOf = sql`select o.county, o.id, o.path, row_number() over (order by o.path) as n from organisations.organisation o where o.kind = 'BRANCH'`
 
 const perBranch = async (ctx: Context, all: number): Promise<number> => {
@@ -159,7 +162,7 @@ async function addMembers(ctx: Context, members: number): Promise<void> {
     from members.member group by 1, 2, 3`)
 }
 
-/** Confirmed gatherings of the last years, one segment each, the kinds in turn; a month apart in each branch. */
+/** Adds archived gatherings of past years, a month apart in each branch. Each has one segment, and the kinds rotate. */
 async function addGatherings(ctx: Context, gatherings: number): Promise<void> {
   const each = await perBranch(ctx, gatherings)
   await ctx.query(sql`

@@ -1,9 +1,9 @@
 /**
- * `npm run bench:reading`: what reading costs on the demo's province of 30,000 members, in processor time of the server and of PostgreSQL, beside
- * a request that reads one row and so pays only for what every request pays.
+ * `npm run bench:reading`: measures server and PostgreSQL CPU time per read on the demo's 30,000 members. A request that reads one row
+ * shows the fixed cost of every request.
  *   --data <folder>  keeps the demo there for the next run
- *   --seconds <n>    of each turn; every question has three
- *   --prof <folder>  writes a processor profile of the server there
+ *   --seconds <n>    duration of a run; each query has three runs
+ *   --prof <folder>  writes a CPU profile of the server there
  */
 import { parseArgs } from 'node:util'
 import { makeToken, openPool, readSecrets, sql, transact } from '#platform'
@@ -20,9 +20,9 @@ const { values: asked } = parseArgs({
 const connections = 4
 const turns = 3
 
-/** Who asks, by the level of their organisation in the tree, and what. The first is the floor. */
+/** The queries, each with the tree level of its callers. The first one is the one-row baseline. */
 const questions: readonly { name: string; level: number; path: string }[] = [
-  { name: 'floor: the newest happening', level: 1, path: 'happenings?limit=1' },
+  { name: 'baseline: the newest activity', level: 1, path: 'happenings?limit=1' },
   { name: 'members of the province: first 20', level: 1, path: 'members?limit=20' },
   { name: 'members of the province: 20 by name', level: 1, path: `members?limit=20&q=${encodeURIComponent('张')}` },
   { name: 'members of a county: first 20', level: 3, path: 'members?limit=20' },
@@ -43,7 +43,7 @@ try {
     const used = () => [processorOf(server.process.pid ?? 0), processorOfPostgres(postmaster)] as const
     const askers = await signIn(place)
     const measured = new Map(questions.map(({ name }) => [name, [] as { server: number; postgres: number; p50: number }[]]))
-    // The first turn translates the code and fills the caches.
+    // The first run warms up the JIT compiler and the caches.
     for (let turn = 0; turn <= turns; turn += 1) {
       for (const { name, level, path } of questions) {
         await generator.give(askers.filter((asker) => asker.level === level).map(({ row }) => row))
@@ -65,7 +65,7 @@ try {
     console.log(`${machine()}\n`)
     console.log(
       table(
-        ['asked by four at a time', 'server µs', 'PostgreSQL µs', 'together', 'of the floor', 'p50'],
+        ['four concurrent callers', 'server µs', 'PostgreSQL µs', 'together', 'ratio to baseline', 'p50'],
         rows.map((row) => [
           row.name,
           number(row.server),
@@ -84,7 +84,7 @@ try {
   await place.close()
 }
 
-/** The people of the organisation departments, each signed in on a device of their own: organisation, token, device. */
+/** Creates a session for each organisation department user. Row columns: organisation, token, device. */
 async function signIn({ url, dataDir }: Place): Promise<{ level: number; row: string[] }[]> {
   const secrets = readSecrets(undefined, dataDir)
   const pool = openPool(url, 'owner', 1)

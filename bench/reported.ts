@@ -1,4 +1,6 @@
-/** Three years of reports in a province, set-based, and what offices and residents of its largest county wait for. */
+/**
+ * Generates three years of a province's reports with bulk SQL, and measures list latency for offices and residents of the largest county.
+ */
 import { agencies, agencyId } from '#modules/directory/agencies'
 import { reportCounts, reportViews } from '#contract/public-services/dispatch'
 import { type Context, sql } from '#platform'
@@ -11,18 +13,21 @@ import { inBulk } from './province.ts'
 import type { Running } from './server.ts'
 import { milliseconds, number, table } from './table.ts'
 
-/** 五华区, which holds 8 % of all, and its busiest community. */
+/** 五华区, which has 8 % of all reports. `community` is its busiest community. */
 const county = '530102000000'
 export const community = '530102001001'
 export const centre = agencyId(county, 'ANY')
 const [unit, idleUnit, province] = [agencyId(county, 'URBAN'), agencyId(county, 'MARKET'), agencyId('530000000000', 'ANY')]
 
-/** Builds what is missing. All of the last ten days are open, and one in a hundred of the rest. @returns was anything missing? */
+/**
+ * Generates the reports unless some exist. All reports of the last ten days are open, and 1 % of the older ones.
+ * @returns whether reports were generated
+ */
 export async function buildReports(ctx: Context, dataDir: string, count: number): Promise<boolean> {
   if ((await ctx.find(sql`select from reports.report limit 1`)) !== undefined) return false
   await agencies.seed?.(ctx, {} as never)
   await addOfficers(ctx, dataDir, [centre, unit, idleUnit, province])
-  // A power of a random number prefers the first: (1 / 129) ^ (1 / 1.92) is 8 %.
+  // Raising a random number to a power favours the first county: (1 / 129) ^ (1 / 1.92) is 8 %.
   await ctx.query(sql`select setseed(0.18)`)
   const reports = sql`
     with place as materialized (
@@ -51,7 +56,7 @@ export async function buildReports(ctx: Context, dataDir: string, count: number)
     left join agencies.charge u on state not in ('NEW', 'DUPLICATE') and u.matter = replace(unit, 'TOWNSHIP', 'ANY')
       and u.area_code = rpad(left(p.code, case unit when 'TOWNSHIP' then 9 else 6 end), 12, '0') order by g`
   await inBulk(ctx, 'reports.report', () => ctx.query(reports))
-  // Without figures of these tables, each report is looked for among all offices.
+  // Without statistics for these tables, the planner scans all offices for each report.
   await ctx.query(sql`analyze reports.report, agencies.agency, agencies.charge`)
   const received = sql`reports.report r join agencies.charge c on c.area_code = r.county || '000000' and c.matter = 'ANY'`
   await inBulk(ctx, 'cases.case', async () => {
@@ -66,10 +71,10 @@ export async function buildReports(ctx: Context, dataDir: string, count: number)
   return true
 }
 
-/** The headers of whoever works at an office, by its id. */
+/** Request headers of each office's officer, by office id. */
 export type Officers = Record<string, Record<string, string>>
 
-/** @returns the officers, all villages, and a report of the largest county that lies 300,000 back */
+/** @returns the officers, all villages, and a report about 300,000 rows down the largest county's list */
 export const readSamples = (ctx: Context) =>
   ctx.get(sql<{ officers: Officers; villages: string[]; id: string; number: string; madeAt: string }>`
     select (select json_object_agg(node_id, json_build_object('cookie', 'yigongli=' || token, 'x-device-id', id)) from bench.officer) as officers,
@@ -87,7 +92,7 @@ function questions({ officers, ...old }: Samples): [name: string, template: stri
   const township = `${community.slice(0, 9)}000`
   return Object.entries({
     ...Object.fromEntries(reportViews.map((view) => [`centre: ${view}`, list(view)])),
-    'centre: what a month counts, each view in turn': list(`COUNT&month=${month}`).replace('COUNT', '{0}'),
+    'centre: lists behind the monthly statistics': list(`COUNT&month=${month}`).replace('COUNT', '{0}'),
     'centre: a township': list(`all&area=${township}`),
     'centre: the rarest category in a community': list(`all&area=${community}&category=E0699`),
     'centre: a category without reports': list('all&category=E0698'),
@@ -109,16 +114,19 @@ function questions({ officers, ...old }: Samples): [name: string, template: stri
     'search: one absent character': list('all&q=碟'),
     'search: a word of one in 20,000': list('all&q=马蜂窝'),
     'search: an absent word': list('all&q=飞碟'),
-    'search: two common words that never meet': list('all&q=垃圾 路灯'),
+    'search: two common words that never occur together': list('all&q=垃圾 路灯'),
     'search: an absent word in a township': list(`all&q=飞碟&area=${township}`),
     'search: an absent word at the largest unit': list('all&q=飞碟', unit),
     'search: a number': list(`all&q=${old.number}`),
-    'numbers of a month: county': at(centre, `report-numbers?month=${month}`),
-    'numbers of a month: province': at(province, `report-numbers?month=${month}`),
+    'monthly statistics: county': at(centre, `report-numbers?month=${month}`),
+    'monthly statistics: province': at(province, `report-numbers?month=${month}`),
   })
 }
 
-/** Each question by one caller; a slow one is asked for longer. @returns Markdown */
+/**
+ * Measures each query with one caller. Slow queries run longer, to collect enough samples.
+ * @returns Markdown
+ */
 export async function measureReportLists(generator: Generator, server: Running, samples: Samples): Promise<string> {
   await generator.give(reportCounts.map((view, n) => [view, String(n)]))
   const rows = []
@@ -128,5 +136,5 @@ export async function measureReportLists(generator: Generator, server: Running, 
     const { ok, p50, p95, worst } = first.ok >= 20 ? first : await ask(Math.min(15, first.p50 / 25))
     rows.push([name, number(ok), ...[p50, p95, worst].map(milliseconds)])
   }
-  return table(['asked by one', 'answered', 'p50', 'p95', 'worst'], rows)
+  return table(['one caller', 'responses', 'p50', 'p95', 'worst'], rows)
 }

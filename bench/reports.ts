@@ -1,8 +1,8 @@
 /**
- * `npm run bench:reports`: how often reports change hands, and what people wait for with five million of them on record. Prints Markdown.
+ * `npm run bench:reports`: measures hand-overs per report, and latency with five million stored reports. Prints Markdown.
  *   --data <folder>  keeps the reports there for the next run
- *   --only <parts>   of hand-overs,lists,burst,joining
- *   --rounds <n>     of the burst, 50 seconds each
+ *   --only <parts>   any of hand-overs,lists,burst,joining
+ *   --rounds <n>     number of burst rounds, 50 seconds each
  */
 import { parseArgs } from 'node:util'
 import { countAsRead, createHookRegistry, openPool, sql, transact, withHooks } from '#platform'
@@ -41,7 +41,7 @@ async function measure(place: Place): Promise<void> {
   const pool = withHooks(openPool(place.url, 'owner', 1, 3_600_000), createHookRegistry(modules))
   if (await transact(pool, (ctx) => buildReports(ctx, place.dataDir, 5_000_000))) await vacuum(place.url)
   const samples = await transact(pool, async (ctx) => {
-    // What an earlier run left: attempts that were counted, and messages for a gateway that is not there.
+    // Remove leftovers of earlier runs: rate-limit counts, and messages queued for a gateway that does not exist.
     await ctx.query(sql`truncate platform.attempt, platform.outgoing, graphile_worker._private_jobs`)
     await countAsRead(ctx, projections)
     return readSamples(ctx)

@@ -1,6 +1,6 @@
 /**
- * `npm run bench:rooms`: what video rooms cost, how late they are, and what a bad line leaves of them. Prints Markdown, in about three minutes.
- * `-- load`, `-- lines`, `-- hour`: a part of it. `ENGINE=janus`: the same on Janus.
+ * `npm run bench:rooms`: measures video rooms' CPU cost, latency and quality on a bad network. Prints Markdown in about three minutes.
+ * `-- load`, `-- lines` or `-- hour` runs one part. `ENGINE=janus` uses Janus.
  */
 import { randomUUID } from 'node:crypto'
 import { once } from 'node:events'
@@ -17,7 +17,7 @@ import { type Conditions, Relay } from '../web/e2e/video/relay.ts'
 import { processorOf } from './meter.ts'
 import { load, machine, milliseconds, number, table } from './table.ts'
 
-/** Packets a second of one stream: a voice and a picture of 360p. */
+/** Packets per second of one stream: audio and 360p video. */
 const stream = 110
 const loadSeconds = 4
 const lineSeconds = 8
@@ -30,7 +30,7 @@ const sum = (values: readonly number[]) => values.reduce((all, one) => all + one
 interface Crowd {
   rooms: number
   people: number
-  /** Of the people; default: all, without a pause. */
+  /** How many participants speak continuously. Default: all. */
   speaking?: number
   watching?: number
 }
@@ -42,7 +42,7 @@ async function carry(bare: Bare, what: string, { rooms, people, speaking = peopl
     await bare.video.open(room)
     const enter = (n: number) =>
       joinLightly(bare.url, bare.video.grant({ room, person: `p${n}`, name: '', mayPublish: n < people }), n >= speaking)
-    // Whoever a machine that is full leaves outside is missing among the pairs.
+    // Clients that cannot join an overloaded machine show up as missing pairs.
     const tried = await Promise.allSettled(Array.from({ length: people + watching }, (_, n) => enter(n)))
     clients.push(...tried.flatMap((one) => (one.status === 'fulfilled' ? one.value : [])))
   }
@@ -94,7 +94,7 @@ async function measureLoad(bare: Bare): Promise<void> {
   console.log(`\n${table(head, rows)}`)
 }
 
-/** `a` is on the bad line, `b` on a good one. */
+/** Participant `a` has the bad connection, and `b` a good one. */
 async function measureLines(bare: Bare): Promise<void> {
   const [room, relay] = [randomUUID(), new Relay()]
   await bare.video.open(room)
@@ -124,7 +124,7 @@ async function measureLines(bare: Bare): Promise<void> {
   await over('20 % loss', { loss: 0.2 }, 2)
   await over('90 kbit/s both ways', { up: 90_000, down: 90_000 }, 10)
   console.log(
-    `\n${table(['line', 'up: sound made up', 'up: picture', 'down: sound made up', 'down: picture', 'the page says', 'load average'], rows)}`,
+    `\n${table(['line', 'up: concealed audio', 'up: picture', 'down: concealed audio', 'down: picture', 'displayed status', 'load average'], rows)}`,
   )
 
   const endedAt = performance.now()
@@ -144,7 +144,7 @@ async function measureLines(bare: Bare): Promise<void> {
   while (((await countedBy(sees))['c']?.frames ?? 0) < 30) await pause(200)
   const delays = await sees.evaluate(() => window.bare.delaysOf('c', 60))
   console.log(
-    `From glass to glass, without a line between: p50 ${milliseconds(percentile(delays, 0.5))}, p95 ${milliseconds(percentile(delays, 0.95))}.`,
+    `Camera-to-screen latency without network delay: p50 ${milliseconds(percentile(delays, 0.5))}, p95 ${milliseconds(percentile(delays, 0.95))}.`,
   )
   await device.close()
 }
@@ -179,5 +179,5 @@ try {
 } finally {
   await bare.close()
 }
-// The threads of the light clients would keep it.
+// The light clients' threads would keep the process alive.
 process.exit()

@@ -1,12 +1,13 @@
 /**
- * `npm run bench`: builds a province, measures, and prints Markdown. Every ratio is between turns of one run on one PostgreSQL.
+ * `npm run bench`: generates a province, runs the benchmarks and prints Markdown. Ratios compare alternating runs on one PostgreSQL.
  *   --small          a tenth of a province
  *   --data <folder>  keeps the province there for the next run
- *   --only <parts>   of check-ins,simple,overview,lists,burst,hold,morning,cases,intake
- *   --cases <n>      3,200,000 unless told; 32000000 is the whole province. Alone, `cases` and `intake` build a hundredth of the rest
- *   --duties         computes the duties of all branches too, before the rollups; minutes at full size
- *   --minutes <n>    how long check-ins are held and a morning lasts, with memory and a count of what is lost or twice
- *   --prof <folder>  writes a processor profile of the server there
+ *   --only <parts>   any of check-ins,simple,overview,lists,burst,hold,morning,cases,intake
+ *                    With only cases or intake, the other data is a hundredth of the full size.
+ *   --cases <n>      default 3,200,000; the whole province has 32000000
+ *   --duties         also computes all branches' duties, before the rollups; takes minutes at full size
+ *   --minutes <n>    duration of hold and morning, which also report memory and lost or duplicated check-ins
+ *   --prof <folder>  writes a CPU profile of the server there
  */
 import { parseArgs } from 'node:util'
 import { createHookRegistry, openPool, sql, transact, withHooks } from '#platform'
@@ -50,7 +51,7 @@ const size =
     : asked.small
       ? { branches: 15_000, members: 230_000, gatherings: 500_000 }
       : { branches: 148_880, members: 2_300_000, gatherings: 5_000_000 }
-/** Callers in a minute at a rate no two cores reach; each signs in once a round. */
+/** Each caller signs in once per round. */
 const callers = asked.small ? 30_000 : 60_000
 const connectionsOfTheBareLoop = 16
 
@@ -103,12 +104,12 @@ try {
     }
     if (parts.has('overview')) tellLists('overview', await measureLists(generator, server, place.url, overviews, 1, 4))
     if (parts.has('lists')) {
-      tellLists('asked by one', await measureLists(generator, server, place.url, lists, 1, 3))
-      tellLists('asked by four at a time', await measureLists(generator, server, place.url, lists, 4, 3))
+      tellLists('one caller', await measureLists(generator, server, place.url, lists, 1, 3))
+      tellLists('four concurrent callers', await measureLists(generator, server, place.url, lists, 4, 3))
     }
     if (parts.has('cases')) {
       say(`${await bytesOfCases(place.url)}\n`)
-      tellLists('cases, asked by one', await measureCaseLists(generator, server, place.url, 3))
+      tellLists('cases, one caller', await measureCaseLists(generator, server, place.url, 3))
     }
     if (parts.has('intake')) tellPairs(settler, await measureCases(generator, { ours: server, bare }, place.url, turns))
     if (parts.has('burst')) tellBurst(await measureBurst(generator, place, server, rows))
@@ -127,7 +128,7 @@ try {
   await place.close()
 }
 
-/** What the projections keep, filled from the records as a first start does; no event written until then need be read any more. */
+/** Fills the projections from the records as a first start does, and marks all existing events as processed. */
 async function fillProjections(needed: boolean): Promise<{ name: string; rebuilt: number }[]> {
   if (!needed) return []
   const pool = withHooks(openPool(place.url, 'owner', 1, 3_600_000), createHookRegistry(modules))
@@ -157,14 +158,14 @@ function tellPairs({ behind }: Settler, pairs: [string, Pair][]): void {
     table(
       [
         '',
-        'ours a second',
-        'bare loop',
+        'ours per second',
+        'baseline per second',
         'ratio',
-        'slowest second, ours / bare',
+        'slowest second, ours / baseline',
         'p50',
         'p99',
-        'processor µs ours (server + PostgreSQL)',
-        'bare',
+        'CPU µs ours (server + PostgreSQL)',
+        'CPU µs baseline',
       ],
       pairs.map(([name, pair]) => [
         name,
@@ -179,7 +180,7 @@ function tellPairs({ behind }: Settler, pairs: [string, Pair][]): void {
       ]),
     ),
   )
-  say(`\nProjections were at most ${Math.max(...behind).toFixed(1)} s behind right after a turn; load average ${load()}\n`)
+  say(`\nProjections were at most ${Math.max(...behind).toFixed(1)} s behind right after a run; load average ${load()}\n`)
 }
 
 function tellLists(title: string, measured: [string, Measured][]): void {
@@ -190,7 +191,7 @@ function tellLists(title: string, measured: [string, Measured][]): void {
     milliseconds(p95),
     milliseconds(worst),
   ])
-  say(`${table([title, 'asked', 'p50', 'p95', 'worst'], rows)}\n\nload average ${load()}\n`)
+  say(`${table([title, 'responses', 'p50', 'p95', 'worst'], rows)}\n\nload average ${load()}\n`)
 }
 
 function tellBurst({ quiet, during, burst }: { quiet: Measured; during: Measured; burst: Measured }): void {
@@ -217,13 +218,13 @@ function tellMorning({ online, replayed, again, rows, events, audits, twice, mem
   ]
   say(
     table(
-      ['a morning', 'acknowledged', 'of them first', 'a second', 'p50', 'p99'],
-      [line('online', online), line('back in range', replayed), line('sent again', again)],
+      ['a morning', 'acknowledged', 'not duplicates', 'a second', 'p50', 'p99'],
+      [line('online', online), line('from offline outboxes', replayed), line('sent again', again)],
     ),
   )
   const firsts = [online, replayed, again].reduce((sum, m) => sum + m.ok - m.repeated, 0)
   say(
-    `\nAcknowledged first: ${number(firsts)}; on record ${number(rows)}, events ${number(events)}, audit rows ${number(audits)}; twice ${twice}.`,
+    `\nAcknowledged, without duplicates: ${number(firsts)}; on record ${number(rows)}, events ${number(events)}, audit rows ${number(audits)}; twice ${twice}.`,
   )
   say(
     `Statuses: ${JSON.stringify([online, replayed, again].map((m) => m.statuses))}; memory ${memory[0] ?? 0} to ${Math.max(...memory, 0)} MB; load average ${load()}\n`,
@@ -244,7 +245,7 @@ function tellHeld({
 }: Awaited<ReturnType<typeof holdCheckIns>>): void {
   say(
     table(
-      ['check-ins held', 'ours', 'the bare loop, right after'],
+      ['sustained check-ins', 'ours', 'baseline, right after'],
       [
         ['minutes', ...[measured, bare].map(({ eachSecond }) => String(eachSecond.length / 60))],
         ['a second, on average', ...[measured, bare].map(({ perSecond }) => number(perSecond))],
@@ -254,11 +255,11 @@ function tellHeld({
           ...[measured, bare].map(({ eachSecond }, side) => `${slow[side]?.length ?? 0} of ${eachSecond.length}`),
         ],
         [
-          'in each of them answered (and the disk stood still)',
+          'responses in each slow second (disk stall)',
           ...slow.map((side) => side.map(({ answered, stoodStill }) => `${number(answered)} (${stoodStill} ms)`).join(', ')),
         ],
         ['p99', ...[measured, bare].map(({ p99 }) => milliseconds(p99))],
-        ['acknowledged, and first of their kind', `${number(acknowledged)}, ${number(first)}`, ''],
+        ['acknowledged, and without duplicates', `${number(acknowledged)}, ${number(first)}`, ''],
         ['on record / events / audit rows', `${number(onRecord)} / ${number(events)} / ${number(audits)}`, ''],
         ['counted twice', String(twice), ''],
         [

@@ -1,4 +1,4 @@
-/** The real server as a process of its own, and the bare loop it is compared with. */
+/** Starts the real server and the baseline server as child processes. */
 import { type ChildProcess, fork } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import { mkdir, writeFile } from 'node:fs/promises'
@@ -18,14 +18,17 @@ export interface Running {
 
 const startMilliseconds = 120_000
 
-/** `server/main.ts` as `npm start` runs it, with an empty page for each face. @param more.demo with the demo, which is put first where it is not yet */
+/**
+ * Starts `server/main.ts` as `npm start` does, with an empty page for each web app.
+ * @param more.demo runs in demo mode, which seeds the demo data if it is missing
+ */
 export async function startServer(
   dataDir: string,
   url: string,
   more: { port?: number; execArgv?: string[]; demo?: boolean } = {},
 ): Promise<Running> {
   const port = more.port ?? (await freePort())
-  // Made when it is missing.
+  // Creates the key file if it is missing.
   readKeys(undefined, dataDir)
   const child = fork(fileURLToPath(new URL('../server/main.ts', import.meta.url)), {
     env: {
@@ -46,7 +49,7 @@ export async function startServer(
   return { port, process: child, stop: () => end(child) }
 }
 
-/** The bare loop: node:http and pg, nothing else. */
+/** Starts the baseline server, which uses only node:http and pg. */
 export async function startBare(url: string, connections: number): Promise<Running> {
   const port = await freePort()
   const child = fork(fileURLToPath(new URL('bare.ts', import.meta.url)), [url, String(port), String(connections)])
@@ -54,7 +57,7 @@ export async function startBare(url: string, connections: number): Promise<Runni
   return { port, process: child, stop: () => end(child) }
 }
 
-/** Resident memory of a process in MB; 0 where the system does not tell. */
+/** Returns a process's resident memory in MB, or 0 on systems without /proc. */
 export function memoryOf({ process: child }: Running): number {
   const file = `/proc/${child.pid}/status`
   const kilobytes = existsSync(file) ? /VmRSS:\s+(\d+)/.exec(readFileSync(file, 'utf8'))?.[1] : undefined

@@ -1,11 +1,11 @@
-/** Waits for work that goes on after the answers, and says how far behind it was. */
+/** Waits for projections to catch up, and records their lag. */
 import { setTimeout as pause } from 'node:timers/promises'
 import { lag, openPool } from '#platform'
 
 export class Settler {
   readonly #pool
   readonly #names: readonly string[]
-  /** Seconds the slowest projection was behind at each asking. */
+  /** Lag of the slowest projection at the start of each `settle` call, in seconds. */
   readonly behind: number[] = []
 
   constructor(url: string, names: readonly string[]) {
@@ -13,12 +13,12 @@ export class Settler {
     this.#names = names
   }
 
-  /** Seconds that the slowest projection is behind. */
+  /** Returns the lag of the slowest projection, in seconds. */
   async lag(): Promise<number> {
     return Math.max(0, ...(await Promise.all(this.#names.map((name) => lag(this.#pool, name)))))
   }
 
-  /** Returns when every projection has read what has happened. */
+  /** Resolves when every projection has processed all events. */
   async settle(): Promise<void> {
     for (let first = true; ; first = false) {
       const worst = await this.lag()

@@ -1,4 +1,4 @@
-/** Simple writes and reads through the whole house, against the same statement behind node:http and pg. */
+/** Benchmarks simple writes and reads on the real server against the same SQL in the baseline server. */
 import { row } from './callers.ts'
 import { type Generator, request } from './load.ts'
 import { measurePair, type Pair, type Turns } from './pair.ts'
@@ -17,7 +17,7 @@ const plan = request('PUT', `/api/organisations/${row.organisation}/gatherings/$
 })
 const barePlan = `${row.county}/${gathering}/${row.organisation}/${row.path}/${row.secretaryDevice}`
 
-/** Each with the request to us and to the bare loop. */
+/** Each operation with its request to the real server and to the baseline. */
 const simple: [name: string, ours: string, bare: string][] = [
   [
     'write: mark a notification as read',
@@ -25,7 +25,7 @@ const simple: [name: string, ours: string, bare: string][] = [
     request('PUT', `/read/${row.member}/${row.notification}`),
   ],
   [
-    'write: choose what to be told',
+    'write: save notification settings',
     request('PUT', '/api/me/notification-choices', asMember, choices),
     request('PUT', `/choices/${row.member}`, {}, choices),
   ],
@@ -54,7 +54,7 @@ export async function measureSimple(
 ): Promise<[name: string, Pair][]> {
   const measured: [string, Pair][] = []
   for (const [name, ours, bare] of simple) {
-    // Ids of what is planned follow from the round; no two runs on a kept database shall plan the same.
+    // Gathering ids are derived from the round. A random round avoids the ids of earlier runs on a reused database.
     const round = Math.floor(Math.random() * 2000)
     measured.push([
       name,

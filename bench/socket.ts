@@ -1,4 +1,4 @@
-/** A bare socket with one request under way: on two cores a full HTTP client would cost as much as the server it asks. */
+/** A minimal HTTP client on a raw socket, one request at a time. On two cores, a full client would use as much CPU as the server. */
 import { connect, type Socket } from 'node:net'
 
 export function open(port: number): Promise<Socket> {
@@ -8,7 +8,7 @@ export function open(port: number): Promise<Socket> {
   })
 }
 
-/** Sends one request and reads one answer, which must carry its length. */
+/** Sends one request and reads its response, which must have a `content-length` header. */
 export function ask(socket: Socket, text: string | Buffer): Promise<{ status: string; body: string }> {
   return new Promise((resolve, reject) => {
     if (socket.destroyed) return reject(new Error('the connection was closed'))

@@ -1,4 +1,4 @@
-/** Markdown tables, and the state of the machine beside the figures. */
+/** Formats benchmark output: Markdown tables, numbers and a description of the machine. */
 import { cpus, loadavg, totalmem } from 'node:os'
 
 export function table(head: readonly string[], rows: readonly (readonly string[])[]): string {

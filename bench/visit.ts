@@ -1,6 +1,6 @@
 /**
- * `npm run bench:visit`: how long somebody waits for the phone app on a slow line with a slow phone, the first time and, without any network, the
- * second. Builds the pages and a demo in a temporary folder, then opens each visit in a browser of its own.
+ * `npm run bench:visit`: measures the phone app's load time on a slow phone: the first visit on a slow network, the second offline. Builds
+ * the pages and a demo in a temporary folder, then opens each visit in a new browser context.
  */
 import { type ChildProcess, fork } from 'node:child_process'
 import { mkdtemp, rm } from 'node:fs/promises'
@@ -13,22 +13,22 @@ import { launch } from '../web/e2e/browser.ts'
 import { median } from './pair.ts'
 import { machine, milliseconds, table } from './table.ts'
 
-/** 3 Mbit/s with the delay of a mobile network, on a phone whose processor is four times slower. */
+/** 3 Mbit/s with the latency of a mobile network. */
 const line = { offline: false, downloadThroughput: (3 * 2 ** 20) / 8, uploadThroughput: 2 ** 20 / 8, latency: 70 }
 const slowness = 4
 const visits = 5
 const port = 8399
 
 interface Visit {
-  /** Milliseconds until the page can be used: the first visit's sign-in, then home after one tap, then home opened anew without a network. */
+  /** Milliseconds until the page is usable: `signIn` on the first visit, `home` after one tap, `again` when home is reopened offline. */
   signIn: number
   home: number
   again: number
-  /** The same with this machine's own processor. */
+  /** Like `again`, without CPU throttling. */
   fast: number
 }
 
-/** A page on a phone whose processor is so many times slower, with or without a network. */
+/** Opens a page whose CPU is `rate` times slower, online or offline. */
 async function openPage(context: BrowserContext, rate: number, offline: boolean): Promise<Page> {
   const page = await context.newPage()
   const session = await context.newCDPSession(page)
@@ -50,7 +50,7 @@ async function visit(browser: Browser, url: string): Promise<Visit> {
   const open = (on: Page) => on.goto(url, { waitUntil: 'commit' })
   const signIn = await timed(page, () => open(page), '.sign-in-demo button')
   const home = await timed(page, () => page.locator('.sign-in-demo button', { hasText: '白云芬' }).first().click(), '.page main')
-  // The app puts itself and what its owner may see away for the time without a network.
+  // Wait until the app has cached itself and the user's data for offline use.
   await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined))
   await page.waitForLoadState('networkidle')
   await pause(3000)

@@ -1,15 +1,18 @@
 /**
- * Counting and cutting text by whole characters: 𠮷 and an emoji take two places in JavaScript's strings, and half of one can be neither written
- * down nor made part of a name. Limits count as PostgreSQL's `length` does.
+ * Counts and truncates text by whole characters. 𠮷 and emoji take two UTF-16 code units, and half of such a pair cannot be stored or
+ * used in a name. Length limits count code points, like PostgreSQL's `length`.
  */
 const characters = new Intl.Segmenter('zh', { granularity: 'grapheme' })
 const utf8 = new TextEncoder()
 
 export const lengthOf = (text: string): number => Array.from(text).length
-/** As file systems and protocols count. */
+/** Returns the length in UTF-8 bytes, the unit of file systems and protocols. */
 export const bytesOf = (text: string): number => utf8.encode(text).length
 
-/** The beginning of a text that fits, never with half of what people see as one character. @param size in what `most` counts */
+/**
+ * Truncates a text to at most `most` without splitting a grapheme (a user-visible character).
+ * @param size measures text in the unit of `most`
+ */
 export function cut(text: string, most: number, size = lengthOf): string {
   let kept = ''
   let used = 0

@@ -1,7 +1,7 @@
-/** Codes of the national standards with their words. Keys that look like numbers do not keep their order: sort them to get that of the standard. */
+/** Codes from national standards, with labels. JavaScript reorders numeric keys, so sort the keys to get the standard's order. */
 import { vocabulary } from './vocabulary.ts'
 
-/** 民族. Source: GB/T 3304. */
+/** Ethnic groups (民族). Source: GB/T 3304. */
 export const ethnicities = vocabulary<string>({
   '01': { zh: '汉族', en: 'Han' },
   '02': { zh: '蒙古族', en: 'Mongol' },
@@ -63,7 +63,7 @@ export const ethnicities = vocabulary<string>({
   '98': { zh: '外国血统中国籍人士', en: 'Chinese of foreign descent' },
 })
 
-/** 学历, of those who finished it. Source: GB/T 4658. */
+/** Completed levels of education (学历). Source: GB/T 4658. */
 export const educations = vocabulary<string>({
   '11': { zh: '博士研究生', en: 'Doctorate' },
   '14': { zh: '硕士研究生', en: 'Master' },
@@ -78,7 +78,7 @@ export const educations = vocabulary<string>({
   '90': { zh: '其他', en: 'Other' },
 })
 
-/** The other provinces to which a membership can go. Source: GB/T 2260. */
+/** The other provinces to which a member can transfer. Source: GB/T 2260. */
 export const otherProvinces = vocabulary<string>({
   11: { zh: '北京市', en: 'Beijing' },
   12: { zh: '天津市', en: 'Tianjin' },

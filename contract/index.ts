@@ -1,4 +1,4 @@
-/** Every promise of the platform, in one list. A module's contract that is not here does not exist. */
+/** The list of all extranet API contracts. A module's operations exist only if its contract is listed here. */
 import * as admission from './membership/admission.ts'
 import * as agencies from './directory/agencies.ts'
 import * as agreements from './portal/agreements.ts'
@@ -77,7 +77,7 @@ import * as directory from './directory/directory.ts'
 import * as setup from './administration/setup.ts'
 import * as imports from './administration/imports.ts'
 
-/** What each of them exports: operations, and the schemas that `openapi.json` names. */
+/** The contract modules. Each exports operations and the schemas that `openapi.json` names. */
 export const contracts: object[] = [
   identity,
   posts,
@@ -160,6 +160,7 @@ function isOperation(value: unknown): value is Operation {
   return typeof value === 'object' && value !== null && 'id' in value && 'method' in value && 'access' in value
 }
 
+/** Collects the operations that the given contract modules export. */
 export const operationsOf = (some: readonly object[]): Operation[] =>
   some.flatMap((contract) => Object.values(contract).filter(isOperation))
 

@@ -1,4 +1,7 @@
-/** The promises that only the intranet makes, and which of the others it keeps too. Nothing that the extranet loads imports this (docs/adr/0042). */
+/**
+ * The intranet's API: its own operations, plus the extranet operations that it also serves. Extranet code must not import this file
+ * (docs/adr/0042).
+ */
 import * as appointments from './intranet/appointments.ts'
 import * as cadres from './intranet/cadres.ts'
 import * as dossier from './intranet/dossier.ts'
@@ -11,17 +14,17 @@ export const innerContracts: object[] = [appointments, cadres, dossier, servants
 
 export const innerOperations: Operation[] = operationsOf(innerContracts)
 
-/** Each zone has its own people, audit and rules. */
+/** Modules that the intranet serves in full, because each zone has its own accounts, audit log and rules. */
 const whole = ['identity', 'audit', 'notifications', 'tasks', 'files', 'areas', 'provisions', 'holidays', 'exchange']
 
-/** The extranet is their master: inside they are a copy, which is only read. */
+/** Modules whose master data is on the extranet. The intranet has a read-only copy. */
 const copied = ['organisations', 'agencies', 'members']
 
-/** Everything that the intranet answers. */
+/** All operations that the intranet serves. */
 export const intranetOperations: Operation[] = [
   ...operations.filter(({ id, method, access }) => {
     const [part = ''] = id.split('.')
-    // Inside there are no residents: a case is reached through a post, or not at all.
+    // The intranet has no residents, so cases are accessible only through a post.
     if (part === 'cases') return 'may' in access || /Procedures?$|Choices$/.test(id)
     return whole.includes(part) || (method === 'GET' && copied.includes(part))
   }),

@@ -1,4 +1,4 @@
-/** The committed OpenAPI document is the one the operations make, and holds together. */
+/** Checks that the committed OpenAPI document matches the operations and is consistent. */
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { operations } from './index.ts'
@@ -9,7 +9,7 @@ const document = readOpenapi()
 const isObject = (value: Json | undefined): value is { [key: string]: Json } =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
-/** The value at a JSON pointer (RFC 6901), or undefined. */
+/** Returns the value at a JSON pointer (RFC 6901), or undefined. */
 function at(pointer: string): Json | undefined {
   let value: Json | undefined = document
   for (const step of pointer
@@ -27,7 +27,7 @@ function refsIn(value: Json): string[] {
   return Object.entries(value).flatMap(([key, inner]) => (key === '$ref' && typeof inner === 'string' ? [inner] : refsIn(inner)))
 }
 
-/** Every operation object of the document with its address. */
+/** Lists the document's operation objects with their path and method. */
 function calls() {
   const found: { path: string; method: string; call: { [key: string]: Json } }[] = []
   for (const [path, item] of Object.entries(at('/paths') as Record<string, { [key: string]: Json }>)) {
@@ -41,13 +41,13 @@ test('openapi.json is up to date; otherwise run npm run openapi', () => {
   expect(committed === openapiText()).toBe(true)
 })
 
-test('every reference leads somewhere', () => {
+test('every reference resolves', () => {
   const refs = refsIn(document)
   expect(refs.length).toBeGreaterThan(0)
   expect(refs.filter((ref) => !ref.startsWith('#/') || at(ref.slice(1)) === undefined)).toEqual([])
 })
 
-test('every operation is there once, with a tag that is explained and parameters for its address', () => {
+test('every operation appears once, with a documented tag and all its path parameters', () => {
   const tagNames = (at('/tags') as { name: string }[]).map((tag) => tag.name)
   expect(calls().map(({ call }) => call['operationId'])).toEqual(expect.arrayContaining(operations.map((o) => o.id)))
   expect(calls()).toHaveLength(operations.length)
@@ -58,7 +58,7 @@ test('every operation is there once, with a tag that is explained and parameters
   }
 })
 
-test('every operation says who may call it, and a role is expected to succeed exactly where it holds the permission', () => {
+test('every operation has an access rule that lists exactly the roles with its permission', () => {
   for (const { call } of calls()) expect(call['x-access']).toBeDefined()
   for (const { id, access } of operations) {
     if (!('may' in access)) continue
@@ -67,7 +67,7 @@ test('every operation says who may call it, and a role is expected to succeed ex
   }
 })
 
-test('an id or an address declared twice is refused', () => {
+test('a duplicate operation id or route throws', () => {
   const [first, second] = operations
   if (first === undefined || second === undefined) throw new Error('the contract is empty')
   expect(() => openapi([first, first])).toThrow('declared twice')

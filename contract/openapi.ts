@@ -1,6 +1,6 @@
 /**
- * The OpenAPI 3.1 document of the platform, made from the operations. `npm run openapi` writes it beside this file,
- * where it is committed: a change of the contract shows in a review, and other software can be built against it.
+ * Generates the OpenAPI 3.1 document from the operations. `npm run openapi` writes it next to this file. It is committed so that reviews
+ * show contract changes and other software can build against it.
  */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
@@ -9,14 +9,13 @@ import { contracts, operations, tagsOf } from './index.ts'
 import type { Operation } from './operation.ts'
 import * as words from './schemas.ts'
 
-/** JSON as it stands in the document. */
 export type Json = null | boolean | number | string | Json[] | { [key: string]: Json }
 type JsonObject = { [key: string]: Json }
 type Registry = z.core.$ZodRegistry<{ id: string }>
 
 const file = fileURLToPath(new URL('./openapi.json', import.meta.url))
 
-/** Codes any call may get, by what the operation asks for. */
+/** Lists an operation's error codes: those it declares plus those implied by its input, access rule and method. */
 function failsOf(operation: Operation): string[] {
   const { access } = operation
   const takes = operation.params ?? operation.query ?? operation.body
@@ -35,7 +34,10 @@ function failsOf(operation: Operation): string[] {
   ].filter((code, i, all) => all.indexOf(code) === i)
 }
 
-/** Exported schemas appear once in the document, under their name or the `id` of their `.meta()`. @throws Error when two share a name */
+/**
+ * Registers each exported schema under its name, or the `id` of its `.meta()`, so that the document contains it once.
+ * @throws Error if two schemas share a name
+ */
 function registerSchemas(modules: readonly object[]): Registry {
   const registry = z.registry<{ id: string }>()
   const ids = new Set<string>()
@@ -49,7 +51,7 @@ function registerSchemas(modules: readonly object[]): Registry {
   return registry
 }
 
-/** Named schemas that were met, first as they are answered, then as they are sent. */
+/** Collects named schemas. Add all response schemas before the request schemas. */
 class Schemas {
   readonly #answered = new Map<string, string>()
   readonly all: Record<string, JsonObject> = {}
@@ -59,7 +61,7 @@ class Schemas {
     this.#registry = registry
   }
 
-  /** JSON Schema of an answer. */
+  /** Returns the JSON Schema of a response. */
   answered(schema: z.ZodType): JsonObject {
     const { own, definitions } = parts(this.#registry, schema, 'output')
     for (const [name, definition] of definitions) {
@@ -69,7 +71,10 @@ class Schemas {
     return refer(own, (name) => name) as JsonObject
   }
 
-  /** JSON Schema of what a client sends. Where that differs from an answer of the same name (defaults may be left out), it is called `…Sent`. */
+  /**
+   * Returns the JSON Schema of a request. A named schema that differs from its response form (fields with defaults are optional) gets the
+   * suffix `Sent`.
+   */
   sent(schema: z.ZodType): JsonObject {
     const { own, definitions } = parts(this.#registry, schema, 'input')
     const answered = definitions.filter(([name]) => this.#answered.has(name)).map(([name, d]) => ({ name, json: JSON.stringify(d) }))
@@ -82,7 +87,7 @@ class Schemas {
   }
 }
 
-/** Any whole number: not one to which a program can count. */
+/** Removes the safe-integer bounds that zod adds to every integer; they are not limits of the API. */
 function boundless({ jsonSchema }: { jsonSchema: { minimum?: number; maximum?: number } }): void {
   if (jsonSchema.minimum === Number.MIN_SAFE_INTEGER) delete jsonSchema.minimum
   if (jsonSchema.maximum === Number.MAX_SAFE_INTEGER) delete jsonSchema.maximum
@@ -99,7 +104,7 @@ function parts(registry: Registry, schema: z.ZodType, io: 'input' | 'output') {
   return { own, definitions: Object.entries($defs) }
 }
 
-/** The same JSON with every reference turned to the document's place for named schemas. */
+/** Returns a copy in which `#/$defs/…` references point to `#/components/schemas/…`. */
 function refer(value: Json, nameOf: (name: string) => string): Json {
   if (Array.isArray(value)) return value.map((inner) => refer(inner, nameOf))
   if (typeof value !== 'object' || value === null) return value
@@ -109,7 +114,7 @@ function refer(value: Json, nameOf: (name: string) => string): Json {
   )
 }
 
-/** One parameter per property of the schema. */
+/** Builds one OpenAPI parameter per property of the schema. */
 function parametersOf(schemas: Schemas, schema: z.ZodType | undefined, where: 'path' | 'query'): JsonObject[] {
   if (schema === undefined) return []
   const own = schemas.sent(schema)
@@ -139,7 +144,7 @@ function headersOf({ access }: Operation): JsonObject[] {
     ]
   const post = { $ref: '#/components/parameters/post' }
   if ('self' in access) return [post]
-  const purpose = header('x-purpose', true, '查看用途，百分号编码，留痕 / why, percent-encoded, kept on record', {
+  const purpose = header('x-purpose', true, '查看用途，百分号编码，留痕 / purpose of the access, percent-encoded, audited', {
     type: 'string',
     maxLength: 600,
   })
@@ -211,9 +216,9 @@ const Problem: JsonObject = {
 }
 
 /**
- * The document of these operations.
- * @param moreContracts contract files beyond the extranet's, for the names of their schemas
- * @throws Error when two operations share an id or an address, or two schemas a name
+ * Builds the OpenAPI document for the given operations.
+ * @param moreContracts contract modules besides the extranet's, used to name their schemas
+ * @throws Error if two operations share an id or route, or two schemas share a name
  */
 export function openapi(of: readonly Operation[], moreContracts: readonly object[] = []): JsonObject {
   const paths: Record<string, JsonObject> = {}
@@ -249,7 +254,7 @@ export function openapi(of: readonly Operation[], moreContracts: readonly object
         device: { type: 'apiKey', in: 'header', name: 'x-device-id', description: '登录时的设备编号 / the device that signed in' },
       },
       parameters: {
-        post: header('x-post', false, '以哪个岗位办理；缺省为第一个 / the post to act in; the first one unless told', {
+        post: header('x-post', false, '以哪个岗位办理；缺省为第一个 / the post to act in; defaults to the first', {
           type: 'string',
           format: 'uuid',
         }),
@@ -265,11 +270,11 @@ export function openapi(of: readonly Operation[], moreContracts: readonly object
   }
 }
 
-/** The text of the committed file. */
+/** Serialises the document in the format of the committed file. */
 export const openapiText = (of: readonly Operation[] = operations, moreContracts: readonly object[] = []): string =>
   `${JSON.stringify(openapi(of, moreContracts), null, 2)}\n`
 
-/** The committed document. */
+/** Reads the committed document. */
 export const readOpenapi = (): JsonObject => JSON.parse(readFileSync(file, 'utf8')) as JsonObject
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) writeFileSync(file, openapiText())

@@ -1,20 +1,20 @@
 /**
- * An operation is one promise of the platform, written as data: where it is called, what it takes and returns,
- * who may call it and what may go wrong. Routes, the OpenAPI file, the typed client and the access matrix are all made from it.
+ * An operation is an API endpoint declared as data: its route, input, output, access rule and error codes. The routes, the OpenAPI file,
+ * the typed client and the access tests are all generated from operations.
  */
 import type { z } from 'zod'
 import type { Permission, Role } from './roles.ts'
 
 /**
- * Where the organisation an operation acts on stands, seen from the post the caller acts in.
- * `own` the post's organisation · `child` below it · `parent` above it · `sibling` beside it · `other` another part of the tree.
+ * The position of the target organisation relative to the caller's post: `own` (the post's organisation), `child` (below it), `parent`
+ * (above it), `sibling` (beside it) or `other` (elsewhere in the tree).
  */
 export type Relation = 'own' | 'child' | 'parent' | 'sibling' | 'other'
 
-/** Which roles succeed on which relations. A role that is not named is refused everywhere. */
+/** The relations on which each role is expected to succeed. Unlisted roles are always rejected. */
 export type Expected = Partial<Record<Role, readonly Relation[]>>
 
-/** Two organisations may share one record, each with a part of its own in it. */
+/** The two organisations that share a floating member's record. Each has its own part of the record. */
 export const sides = {
   HOME: { zh: '流出地党组织', en: 'the home organisation' },
   HOST: { zh: '流入地党组织', en: 'the host' },
@@ -27,15 +27,15 @@ export type Side = keyof typeof sides
  * the last ten minutes, by signing in or by `identity.prove`. Otherwise the request fails with PROOF_NEEDED.
  */
 export type Access =
-  /** Anybody, signed in or not. */
+  /** No sign-in needed. */
   | { public: true }
-  /** Anybody who has signed in; the operation only touches what belongs to the caller. */
+  /** Any signed-in user. The operation touches only the caller's own data. */
   | { self: true; fresh?: true }
-  /** Whoever holds the secret of one record, signed in or not; it opens this record and nothing else. It travels in the header `x-secret`. */
+  /** Any caller who sends a record's secret in the header `x-secret`, signed in or not. The secret grants access to that record only. */
   | { secret: true }
   /**
-   * Someone acting in a post whose role holds `may`, on an organisation that the post reaches (`reaches`).
-   * `within` names the path or query parameter that holds that organisation's id; `post` means the post's whole subtree (lists).
+   * A caller whose post has the permission `may` and has the target organisation in scope (`reaches`). `within` names the path or query
+   * parameter with that organisation's id; `post` means the post's whole subtree, as used by lists.
    */
   | {
       may: Permission
@@ -45,14 +45,20 @@ export type Access =
        * enforces it, and the server does not start unless the handler identifies those people.
        */
       notSameAs?: { zh: string; en: string }
-      /** Of these roles only those named, in words the refusal uses; kept in the same way. */
+      /** Restricts the operation to these roles, each worded for the error message. Enforced by the platform. */
       only?: Partial<Record<Role, { zh: string; en: string }>>
-      /** Whose part it is, of a record that two organisations share; kept in the same way. Of a record of neither, nothing is said. */
+      /**
+       * Which side (home or host) may call this on a shared record. Enforced by the platform; reveals nothing about other organisations'
+       * records.
+       */
       side?: Side | 'EITHER'
-      /** A reason must be given in the header `x-purpose`; it is written to the audit. */
+      /** The caller must state a purpose in the header `x-purpose`. It is written to the audit log. */
       purpose?: true
       fresh?: true
-      /** Finishes or reads what is on record, so it may also be done where the organisation has ended; whatever begins something may not. */
+      /**
+       * Also allowed after the organisation is dissolved. Use it for operations that read or finish existing records, never for those that
+       * start new ones.
+       */
       afterEnd?: true
       expect: Expected
     }
@@ -77,28 +83,28 @@ export interface Operation<
   query?: Query
   body?: Body
   returns: Returns
-  /** Error codes beyond the ones every operation may give. */
+  /** Error codes in addition to the common ones. */
   fails?: readonly string[]
-  /** Bytes of body accepted; 1 MiB unless told. */
+  /** Maximum body size in bytes. Default: 1 MiB. */
   bodyLimit?: number
-  /** `bytes` when the body is the file itself, not JSON; `form` when a standard has it form-encoded. */
+  /** `bytes` for a raw file body; `form` where a standard requires form encoding. Default: JSON. */
   bodyType?: 'json' | 'bytes' | 'form'
   /** The error format, where a standard requires one other than problem+json (`RouteHandler.refusal`). */
   refuses?: z.ZodType
-  /** The answer is a stream of server-sent events, `returns` the data of each; resumed by `Last-Event-ID`. */
+  /** The response is a stream of server-sent events, resumable with `Last-Event-ID`. `returns` describes each event's data. */
   stream?: true
-  /** The path stands at the root of the server instead of below `/api`: for programs of others, such as calendars. */
+  /** The path is at the server's root instead of below `/api`. For third-party clients such as calendars. */
   root?: true
-  /** May be done without a network and arrive later, as an act (contract/portal/sync.ts). */
+  /** Clients may queue the call offline and send it later as an offline command (contract/portal/sync.ts). */
   offline?: true
-  /** Pages call it without cookie, device and post, so that nothing on the way can tell who asks. */
+  /** Clients call it without cookie, device id or post, so that no intermediary can identify the caller. */
   nameless?: true
-  /** Pages of other sites may read its answer (CORS); only for what is the same for everybody. */
+  /** Allows cross-origin reads (CORS). Only for responses that are the same for every caller. */
   anySite?: true
   example?: unknown
 }
 
-/** Declares an operation; the identity function, so that the value keeps its exact type. */
+/** Declares an operation. Returns its argument unchanged, preserving the exact type. */
 export function operation<
   const Id extends string,
   Params extends z.ZodType,
@@ -109,16 +115,16 @@ export function operation<
   return declared
 }
 
-/** Where the operation stands on the server, with `:name` for path parameters. */
+/** Returns the operation's full URL path, with `:name` for path parameters. */
 export const placeOf = ({ path, root }: Pick<Operation, 'path' | 'root'>): string => (root === true ? path : `/api${path}`)
 
-/** What a handler receives and a client sends. */
+/** The parsed types of an operation's input and output, as a handler sees them. */
 export type ParamsOf<O> =
   O extends Operation<infer P, infer _Q, infer _B, infer _R> ? (z.ZodType extends P ? Record<string, string> : z.output<P>) : never
 export type QueryOf<O> =
   O extends Operation<infer _P, infer Q, infer _B, infer _R> ? (z.ZodType extends Q ? Record<string, never> : z.output<Q>) : never
 export type BodyOf<O> = O extends Operation<infer _P, infer _Q, infer B, infer _R> ? (z.ZodType extends B ? undefined : z.output<B>) : never
 export type ReturnsOf<O> = O extends Operation<infer _P, infer _Q, infer _B, infer R> ? z.output<R> : never
-/** What a client sends, before defaults are filled in. */
+/** The input types as a client sends them, before defaults are applied. */
 export type QueryIn<O> = O extends Operation<infer _P, infer Q, infer _B, infer _R> ? (z.ZodType extends Q ? undefined : z.input<Q>) : never
 export type BodyIn<O> = O extends Operation<infer _P, infer _Q, infer B, infer _R> ? (z.ZodType extends B ? undefined : z.input<B>) : never

@@ -5,7 +5,7 @@
 import { vocabulary } from './vocabulary.ts'
 
 export const roles = {
-  /** 组织部管理员 of a province, prefecture or county: looks after the organisations below. */
+  /** 组织部管理员 of a province, prefecture or county: administers the subordinate organisations. */
   ORG_DEPARTMENT: {
     zh: '组织部管理员',
     en: 'Organisation department administrator',
@@ -116,7 +116,7 @@ export const roles = {
       'import:member',
     ],
   },
-  /** 组织委员 or whoever keeps the minutes: records, and confirms what others recorded. */
+  /** 组织委员 or another minute-taker: writes records and confirms those written by others. */
   RECORDER: {
     zh: '支部记录人',
     en: 'Branch recorder',
@@ -145,9 +145,9 @@ export const roles = {
       'import:records',
     ],
   },
-  /** 党小组长: calls and records the meetings of the own group, never confirms. */
+  /** 党小组长: convenes and records their group's meetings, but never confirms them. */
   GROUP_LEADER: { zh: '党小组长', en: 'Group leader', may: ['read:gathering', 'write:gathering', 'check:gathering'] },
-  /** 党员: sees the own branch's life; with a seat in its committee (支部委员) also confirms what another wrote. */
+  /** 党员: reads their branch's activities. A member of the branch committee (支部委员) also confirms records written by others. */
   MEMBER: {
     zh: '党员',
     en: 'Member',
@@ -169,7 +169,7 @@ export const roles = {
    * takes part in that committee in the same way.
    */
   GUEST: { zh: '流入党员', en: 'Guest member', may: ['read:organisation', 'read:gathering', 'attend:gathering', 'confirm:gathering'] },
-  /** 办事机构负责人: answers for what a government office or station says of itself, and who there answers for what. */
+  /** 办事机构负责人: maintains a government office's or station's details and assigns its responsibilities. */
   AGENCY_HEAD: {
     zh: '办事机构负责人',
     en: 'Head of agency',
@@ -184,25 +184,25 @@ export const roles = {
       'import:records',
     ],
   },
-  /** 办事员: receives, judges and answers cases at a government office, a counter or a station. */
+  /** 办事员: receives, reviews and answers cases at a government office, counter or station. */
   CASE_OFFICER: { zh: '办事员', en: 'Case officer', may: ['handle:case', 'read:case', 'read:register', 'keep:register', 'import:records'] },
-  /** 考核专家: reads and scores the sessions in which they have a seat, until the assessment is closed. */
+  /** 考核专家: reads and scores their panel's sessions until the assessment is closed. */
   EXPERT: { zh: '考核专家', en: 'Assessing expert', may: [] },
-  /** 人事干部, on the intranet only: keeps the files of those whom a committee manages. */
+  /** 人事干部 (intranet only): maintains the files of the cadres whom a committee manages. */
   PERSONNEL_OFFICER: {
     zh: '人事干部',
     en: 'Personnel officer',
     may: ['read:organisation', 'read:member', 'read:case', 'take:case'],
   },
-  /** 人事部门负责人, on the intranet only: answers for those files, and sees who looked into them. */
+  /** 人事部门负责人 (intranet only): is responsible for the cadre files and reads their access log. */
   PERSONNEL_HEAD: {
     zh: '人事部门负责人',
     en: 'Head of personnel',
     may: ['read:organisation', 'read:member', 'read:case', 'take:case', 'agree:opening'],
   },
-  /** 交换员 at the highest committee, in either zone: one makes a package, another approves it. Reads nothing but its summary. */
+  /** 交换员 at the top committee, in either zone: one officer creates a package and another approves it. Reads only package summaries. */
   EXCHANGE_OFFICER: { zh: '交换员', en: 'Exchange officer', may: ['carry:package', 'approve:package'] },
-  /** 系统管理员: runs the machine, reads no domain records. */
+  /** 系统管理员: operates the system, reads no domain records. */
   SYSTEM_ADMIN: { zh: '系统管理员', en: 'System administrator', may: ['run:system', 'import:records'] },
   /** 安全管理员: grants and ends posts, reads no domain records. */
   SECURITY_ADMIN: {
@@ -216,13 +216,16 @@ export const roles = {
 
 export type Role = keyof typeof roles
 
-/** 三员: each is held by another person, and by nobody with work of the organisation. Source: GB/T 22239-2019 level 3, 三权分立. */
+/**
+ * The three separate administrators (三员). Each must be a different person, with no operational post. Source: GB/T 22239-2019 level 3,
+ * 三权分立.
+ */
 export const apart: readonly Role[] = ['SYSTEM_ADMIN', 'SECURITY_ADMIN', 'AUDITOR']
 
-/** They exist on the intranet only. */
+/** Roles that exist only on the intranet. */
 export const innerRoles: readonly Role[] = ['PERSONNEL_OFFICER', 'PERSONNEL_HEAD']
 
-/** No offices: what a member may read at home and at a host goes with the membership. */
+/** Roles that come with membership, at home or at a host. They are not offices. */
 export const ofMembership: readonly Role[] = ['MEMBER', 'GUEST']
 export const isOffice = (role: Role): boolean => !ofMembership.includes(role)
 
@@ -233,13 +236,13 @@ interface Place {
   parentId: string | null
 }
 
-/** Kinds of places in the tree of the government. */
+/** Kinds of node in the government agency tree. */
 export const agencyKinds = ['GOVERNMENT', 'DEPARTMENT', 'SERVICE_CENTRE', 'STATION'] as const
 export const isAgency = ({ kind }: { kind: string }): boolean => (agencyKinds as readonly string[]).includes(kind)
 
 /**
- * Does this post reach that place? An office reaches all that lies below in its own tree; whoever belongs to a place reaches it and its groups. Posts of both
- * trees are granted by the same people.
+ * Checks whether a node is in a post's scope. An office covers its subtree within its own tree (party or government). A member or guest
+ * covers their organisation and its groups. Security administrators cover both trees, because they grant the posts of both.
  */
 export const reaches = ({ role, node }: { role: Role; node: Place }, place: Place): boolean =>
   isOffice(role)
@@ -257,11 +260,12 @@ export type Permission =
 
 export const roleNames = vocabulary(roles)
 
-/** Is it a committee above branches, whose own meetings are those of its members in office? */
+/** Checks for a committee above branches, whose meetings are attended by its serving committee members. */
 export const isCommittee = ({ kind }: { kind: string }): boolean => kind === 'GRASSROOTS_COMMITTEE' || kind === 'WORK_COMMITTEE'
 
 /**
- * What a role may do at its own place, and not at those below: a committee keeps the records of its own meetings, and its branches theirs.
+ * Permissions that apply only at the post's own organisation, not below it. For example, a committee records its own meetings but not those
+ * of its branches.
  */
 const atHome: Partial<Record<Role, readonly Permission[]>> = {
   ORG_DEPARTMENT: ['decide:case', 'keep:dues', 'run:assessment', 'answer:assessment', 'manage:installation'],
@@ -282,19 +286,25 @@ const atHome: Partial<Record<Role, readonly Permission[]>> = {
     'run:assessment',
     'answer:assessment',
   ],
-  // An office sees the cases of those below, and each office does its own.
+  // An office can read its subordinates' cases but acts only on its own.
   CASE_OFFICER: ['take:case'],
   AGENCY_HEAD: ['take:case', 'decide:case', 'erase:case'],
 }
 
-/** Everything a role may do. @param isAtHome at the organisation of the post itself, not at one below */
+/**
+ * Lists a role's permissions.
+ * @param isAtHome true at the post's own organisation, false at a subordinate
+ */
 export const permissionsOf = (role: Role, isAtHome: boolean): readonly Permission[] => [
   ...roles[role].may,
   ...(isAtHome ? (atHome[role] ?? []) : []),
 ]
 
-/** Does this role hold this permission? @param isAtHome it is asked of the organisation of the post itself, not of one below */
+/**
+ * Checks whether a role has a permission.
+ * @param isAtHome true at the post's own organisation, false at a subordinate
+ */
 export const holds = (role: Role, permission: Permission, isAtHome = false): boolean => permissionsOf(role, isAtHome).includes(permission)
 
-/** Those who keep the records of the organisation at which they hold the post: they are told of what concerns its meetings. */
+/** Roles that maintain their own organisation's meeting records. They receive the notifications about its meetings. */
 export const recordKeepers: readonly Role[] = roleNames.filter((role) => holds(role, 'write:gathering', true))

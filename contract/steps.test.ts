@@ -1,4 +1,4 @@
-/** What the tables of steps say is what the operations ask for. Seen to fail with `archive` open to whoever writes. */
+/** Checks that the step tables match the operations' permissions. Fails, for example, if `archive` needs only the write permission. */
 import { expect, test } from 'vitest'
 import * as attendance from '#contract/party-life/attendance'
 import * as meetings from '#contract/party-life/meetings'
@@ -41,7 +41,7 @@ const ofReviews: Record<Exclude<keyof typeof reviewSteps, 'assess' | 'cast'>, Op
 const permissionsOf = (asked: Record<string, Operation>) =>
   Object.entries(asked).map(([step, { access }]) => [step, 'may' in access ? access.may : null])
 
-test('each step takes the permission that its operation asks for', () => {
+test('each step requires the same permission as its operation', () => {
   expect(permissionsOf(ofGatherings)).toEqual(Object.entries(gatheringSteps).map(([step, { may }]) => [step, may]))
   expect(permissionsOf(ofReviews)).toEqual(Object.entries(reviewSteps).flatMap(([step, { may }]) => (may === null ? [] : [[step, may]])))
 })

@@ -1,12 +1,12 @@
 /**
- * What can be done with a record, as data: from which states, with which permission, and what it is called in a refusal. The platform refuses by these
- * tables and answers with each record what its reader may do now; a phone without a network computes the same from them.
+ * The steps of gatherings and reviews as data: allowed states, required permission, and the label for error messages. The server uses these
+ * tables to reject requests and to list the caller's available steps. An offline phone computes the same list from them.
  */
 import type { GatheringState } from '#rules'
 import { holds, type Permission, type Role } from './roles.ts'
 
 interface Step<State extends string> {
-  /** Null: it is done for oneself, whatever one's post. */
+  /** The required permission; null for a step that members take for themselves, in any post. */
   may: Permission | null
   from: readonly State[]
   zh: string
@@ -14,15 +14,18 @@ interface Step<State extends string> {
 }
 type Steps<State extends string> = Readonly<Record<string, Step<State>>>
 
-/** Somebody in the post they act in. `isAtHome`: the record is of the very organisation of that post. */
+/** The caller in their current post. `isAtHome` is true if the record belongs to the post's own organisation. */
 export interface Asker {
   role: Role
   isAtHome: boolean
-  /** Their own record as a member. */
+  /** The caller's member id. */
   memberId: string | null
 }
 
-/** Steps that are open in this state, in the order of the table. @param allows does the caller have this permission? */
+/**
+ * Lists the steps available in a state, in table order.
+ * @param allows checks whether the caller has a permission
+ */
 const openAt = <Name extends string, State extends string>(
   steps: Readonly<Record<Name, Step<State>>>,
   state: State,
@@ -39,14 +42,14 @@ const ahead = ['PLANNED', 'NOTIFIED', 'POSTPONED'] as const
 /**
  * The lifecycle of a gathering.
  *
- * PLANNED       the secretary or recorder has set time, place and agenda; nobody has been told.
- * NOTIFIED      members have been told and may ask for leave.
- * POSTPONED     told that the time changed; may be notified again or started.
- * IN_PROGRESS   the roster of the day is fixed; roll-call and sign-in are open.
- * DRAFT_MINUTES the record is written; roll-call may still be corrected.
- * CONFIRMED     a second person has confirmed; only amendments from now on.
+ * PLANNED       the secretary or recorder has set time, place and agenda; no notice is sent yet.
+ * NOTIFIED      members have the notice and may ask for leave.
+ * POSTPONED     members are notified of a new time; the gathering can be announced again or started.
+ * IN_PROGRESS   the day's roster is fixed; roll-call and sign-in are open.
+ * DRAFT_MINUTES the record is written; the roll-call can still be corrected.
+ * CONFIRMED     a second person has confirmed the record; changes now need an amendment.
  * ARCHIVED      filed.
- * CANCELLED     called off with a reason; never counts.
+ * CANCELLED     cancelled with a reason; never counts.
  */
 export const gatheringSteps = {
   plan: { may: 'write:gathering', from: ahead, zh: '修改安排', en: 'change the plan' },
@@ -77,7 +80,7 @@ export const gatheringSteps = {
 export type GatheringStep = keyof typeof gatheringSteps
 export const gatheringStepNames = Object.keys(gatheringSteps) as [GatheringStep, ...GatheringStep[]]
 
-/** Can this step be taken there, by whoever may? */
+/** Checks whether a state allows a step, ignoring permissions. */
 export const isPossible = (step: GatheringStep, state: GatheringState): boolean =>
   (gatheringSteps[step].from as readonly GatheringState[]).includes(state)
 
@@ -88,7 +91,10 @@ interface Attended {
   signatures: readonly { as: string }[]
 }
 
-/** What somebody may do with a gathering now, in the order of the table. @param confirms is it their turn to confirm the record? */
+/**
+ * Lists the steps that the caller may take on a gathering now, in table order.
+ * @param confirms true if the caller is eligible to confirm the record
+ */
 export function gatheringMay({ state, hostId, roster, signatures }: Attended, asker: Asker, confirms: boolean): GatheringStep[] {
   const own = roster.find(({ memberId }) => memberId === asker.memberId)
   const isAwaited = own !== undefined && !own.state.startsWith('PRESENT')
@@ -108,12 +114,12 @@ export function gatheringMay({ state, hostId, roster, signatures }: Attended, as
 export type ReviewState = 'PREPARING' | 'RATING' | 'OPINION' | 'CLOSED'
 
 /**
- * The review of a branch for a year.
+ * The lifecycle of a branch's yearly review.
  *
- * PREPARING  the meeting is prepared: study, talks, opinions of others, everybody's own look at themselves.
- * RATING     the roster is fixed; members write about themselves and put their ballots in the box, paper is tallied.
- * OPINION    the box was opened and emptied; the organisation writes grade and opinion of each.
- * CLOSED     each member has a letter; only amendments from now on.
+ * PREPARING  study, talks, collecting opinions and self-examination before the meeting.
+ * RATING     the roster is fixed; members write self-assessments and vote; paper ballots are tallied.
+ * OPINION    the ballots are counted and destroyed; the organisation writes each member's grade and opinion.
+ * CLOSED     each member has a feedback letter; changes now need an amendment.
  */
 export const reviewSteps = {
   prepare: { may: 'write:review', from: ['PREPARING', 'RATING', 'OPINION'], zh: '改会前准备', en: 'change the preparation' },
@@ -130,8 +136,8 @@ export const reviewSteps = {
 export type ReviewStep = keyof typeof reviewSteps
 export const reviewStepNames = Object.keys(reviewSteps) as [ReviewStep, ...ReviewStep[]]
 
-/** What somebody who runs it may do with a review now. */
+/** Lists the steps that an organiser may take on a review now. */
 export const reviewMay = (state: ReviewState, asker: Omit<Asker, 'memberId'>): ReviewStep[] => openAt(reviewSteps, state, holdsAny(asker))
 
-/** What whoever is reviewed may do for themselves now. */
+/** Lists the steps that a reviewed member may take for themselves now. */
 export const reviewedMay = (state: ReviewState): ReviewStep[] => openAt(reviewSteps, state, (may) => may === null)

@@ -1,46 +1,52 @@
-/** What a page and the server say to each other in a video room, as JSON over one WebSocket. Types only: the server judges what comes (server/video). */
+/**
+ * Signalling messages between a page and the server in a video room, sent as JSON over one WebSocket. Types only; server/video validates
+ * incoming messages.
+ */
 
-/** Why somebody is not in a room any more and does not come back by themselves. */
+/** The reason why a participant was disconnected and must not reconnect automatically. */
 export type Ending = 'closed' | 'thrownOut' | 'elsewhere' | 'full'
 
-/** What somebody's picture shows. */
+/** The source of a participant's video. */
 export type Shows = 'camera' | 'screen' | 'document'
 
-/** What participants say about themselves and everybody sees, whoever comes later too: a raised hand. At most 1,000 characters as JSON. */
+/** State that a participant shares with the room, including late joiners, such as a raised hand. At most 1,000 characters as JSON. */
 export type Signs = Record<string, string | number | boolean | null>
 
-/** Somebody in a room. Key, name, `mayPublish` and `isRecorded` are the server's word, the rest their own. */
+/** The server sets `key`, `name`, `mayPublish` and `isRecorded`. The participant reports the other fields. */
 export interface Participant {
   key: string
   name: string
   mayPublish: boolean
   isRecorded: boolean
-  /** Also without a microphone. */
+  /** Also true without a microphone. */
   isMuted: boolean
-  /** Null: they send no picture. */
+  /** Null if the participant sends no video. */
   shows: Shows | null
   signs: Signs
 }
 
-/** What a line carries: everything, small pictures, or sound alone. */
+/** Connection quality: full video, small video, or audio only. */
 export type Line = 'good' | 'poor' | 'sound'
 
-/** Which page knocks: its `id` stays over a lost line. One that `isBack` by itself takes the seat from no other page of the same person. */
+/**
+ * Identifies the connecting page; `id` survives a lost connection. A page that reconnects automatically (`isBack`) does not displace
+ * another page of the same user.
+ */
 export interface Knocking {
   id: string
   isBack: boolean
 }
 
 export type FromPage =
-  /** The first word. The grant is not in the address, which proxies write down. */
+  /** The first message. The grant is sent here because proxies log URLs. */
   | { type: 'hello'; grant: string; page?: Knocking | undefined }
   | { type: 'pong' }
-  /** Offers what goes up: sound, picture and the same picture small, in this order. Once. */
+  /** The uplink offer, sent once: audio, video and low-resolution video, in this order. */
   | { type: 'offer'; sdp: string }
-  /** Answers an offer of what comes down. */
+  /** The answer to a downlink offer. */
   | { type: 'answer'; sdp: string }
   | { type: 'self'; isMuted: boolean; shows: Shows | null; signs: Signs }
-  /** Whose pictures are wanted large (null: the server chooses), and what the line down carries. */
+  /** The participants to receive in high resolution (null lets the server choose), and the downlink quality. */
   | { type: 'want'; large: string[] | null; line: Line }
   | { type: 'say'; data: unknown }
 
@@ -49,10 +55,10 @@ export type ToPage =
   | { type: 'ping' }
   | { type: 'participants'; all: Participant[] }
   | { type: 'answer'; sdp: string }
-  /** Whose sound or picture comes down under which `mid`; with an offer when the connection itself changes. */
+  /** Maps each downlink `mid` to its participant. Includes an offer when the connection must be renegotiated. */
   | { type: 'down'; sdp?: string; mids: Record<string, string> }
-  /** Which of one's own pictures anybody takes; the others need not be made. */
+  /** Which of the page's video sizes have a receiver. The others need not be encoded. */
   | { type: 'taken'; large: boolean; small: boolean }
-  /** @param from the key of a participant; null: the server */
+  /** @param from the sender's participant key; null for the server */
   | { type: 'message'; from: string | null; data: unknown }
   | { type: 'end'; why: Ending }

@@ -1,8 +1,8 @@
 /**
- * Every value people read has its words once, in the contract: no enum without a vocabulary, no second list of the same words.
+ * Checks that every user-visible enum value has its labels exactly once, in the contract.
  *
- * Seen to fail: an enum written out in an operation, an empty word, Chinese among the English ones, the words of leaveReasons copied into a page's
- * list, and a table of kinds of gathering in a module.
+ * These tests fail for an inline enum in an operation, an empty label, Chinese in an English label, the labels of leaveReasons copied into
+ * a page, and a table of gathering kinds in a module.
  */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -26,7 +26,7 @@ const vocabularies = new Map(
   exported.flatMap((file) => Object.entries(file).filter((entry): entry is [string, Vocabulary] => isVocabulary(entry[1]))),
 )
 
-/** Told in sentences of the page, each at its place, or read by programs only. */
+/** Enums that need no vocabulary: pages word them in context, or only programs read them. */
 const codes: readonly (readonly string[])[] = [
   floatStates,
   floatActions,
@@ -59,7 +59,7 @@ const codes: readonly (readonly string[])[] = [
   ['PROVINCE', 'PREFECTURE', 'COUNTY', 'TOWNSHIP', 'VILLAGE'],
 ]
 
-/** The values of each enum below a schema, with where it stands. */
+/** Yields the path and values of each enum inside a schema. */
 function* enumsIn(schema: unknown, path: string, seen: Set<unknown>): Generator<[path: string, values: string[]]> {
   if (typeof schema !== 'object' || schema === null || seen.has(schema)) return
   seen.add(schema)
@@ -82,14 +82,14 @@ test('every enum of the contract is a vocabulary', () => {
       !known.some(
         (list) =>
           values.every((value) => list.includes(value)) ||
-          // A filter may add a word that stands for several.
+          // A filter may add a value that represents several others.
           (path.endsWith('.query') || path.includes('.query.') ? list.every((value) => values.includes(value)) : false),
       ),
   )
   expect(wrong).toEqual([])
 })
 
-test('every value has words in both languages', () => {
+test('every enum value has a Chinese and an English label', () => {
   expect(vocabularies.size).toBeGreaterThan(40)
   const wrong = [...vocabularies].flatMap(([name, { words }]) =>
     Object.entries(words)
@@ -99,13 +99,13 @@ test('every value has words in both languages', () => {
   expect(wrong).toEqual([])
 })
 
-test('no second list says the same words', () => {
+test('no other source file duplicates the labels of a vocabulary', () => {
   const sources = ['rules', 'server', 'web', 'procedures']
     .flatMap((part) => readdirSync(join(projectRoot, part), { recursive: true, encoding: 'utf8' }).map((path) => join(part, path)))
     .filter(
       (path) =>
         /\.(tsx?|json)$/.test(path) &&
-        // The catalogue asks whether a child is a boy or a girl, and may know nothing of the intranet's words.
+        // The catalogue asks for a child's sex and must not import the intranet's labels.
         !['rules/party-life/gatheringKinds.ts', 'rules/membership/dues.ts', 'procedures/services/catalogue/questions.ts'].includes(path) &&
         !/\.test\.|\/(dist|e2e|node_modules)\//.test(path),
     )
@@ -119,7 +119,7 @@ test('no second list says the same words', () => {
       const twice = said.filter((each) =>
         Object.entries(words).some(([value, { zh, en }]) => each === `${value} ${zh}` || each === `${value} ${en}`),
       )
-      return new Set(twice).size > 1 ? [`${path} says again what ${name} says: ${twice.slice(0, 2).join(', ')}`] : []
+      return new Set(twice).size > 1 ? [`${path} duplicates the labels of ${name}: ${twice.slice(0, 2).join(', ')}`] : []
     })
   })
   expect(wrong).toEqual([])

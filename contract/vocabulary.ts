@@ -1,6 +1,7 @@
 /**
- * A vocabulary is all values of one enum with the words people read, once. From it come the schema (`z.enum(leaveReasons)`), what phone, console, screen
- * and papers print, and the check of the column that keeps it (`values` in a module's tables.ts). A new value is one line here, and no migration.
+ * A vocabulary defines an enum's values and their labels in one place. It supplies the schema (`z.enum(leaveReasons)`), the labels for all
+ * front ends and documents, and the column's check constraint (`values` in a module's tables.ts). A new value needs one line and no
+ * migration.
  */
 
 export interface Words {
@@ -8,7 +9,7 @@ export interface Words {
   readonly en: string
 }
 
-/** The values in their order, and the words of each: `leaveReasons.words.ILLNESS.zh`. */
+/** The ordered values, with their labels in `words`: `leaveReasons.words.ILLNESS.zh`. */
 export type Vocabulary<Value extends string = string> = readonly [Value, ...Value[]] & { readonly words: Readonly<Record<Value, Words>> }
 
 export const vocabulary = <Value extends string>(words: Readonly<Record<Value, Words>>): Vocabulary<Value> =>

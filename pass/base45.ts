@@ -1,10 +1,10 @@
-/** Base45 (RFC 9285): bytes in the letters of a QR code's alphanumeric mode. Kept here because the package of that name needs Node's Buffer. */
+/** Base45 (RFC 9285) encodes bytes for a QR code's alphanumeric mode. Implemented here because the npm package needs Node's Buffer. */
 import { PassProblem } from './problem.ts'
 
 const letters = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ $%*+-./:'
 const digits = new Map(Array.from(letters, (letter, digit) => [letter, digit]))
 
-/** Three letters for each two bytes, two for a last one. */
+/** Encodes each pair of bytes as three characters, and a final single byte as two. */
 export function toBase45(bytes: Uint8Array): string {
   let text = ''
   for (let i = 0; i < bytes.length; i += 2) {
@@ -18,9 +18,9 @@ export function toBase45(bytes: Uint8Array): string {
   return text
 }
 
-/** @throws PassProblem MALFORMED for a text that no bytes are written as */
+/** @throws PassProblem MALFORMED if the text is not valid base45 */
 export function fromBase45(text: string): Uint8Array<ArrayBuffer> {
-  if (text.length % 3 === 1) throw new PassProblem('MALFORMED', 'base45 of a length that cannot be')
+  if (text.length % 3 === 1) throw new PassProblem('MALFORMED', 'invalid base45 length')
   const bytes = new Uint8Array(Math.floor(text.length / 3) * 2 + (text.length % 3 === 2 ? 1 : 0))
   let at = 0
   for (let i = 0; i < text.length; i += 3) {
@@ -28,10 +28,10 @@ export function fromBase45(text: string): Uint8Array<ArrayBuffer> {
     let value = 0
     for (let n = group.length - 1; n >= 0; n -= 1) {
       const digit = digits.get(group[n] ?? '')
-      if (digit === undefined) throw new PassProblem('MALFORMED', 'a letter that is not of base45')
+      if (digit === undefined) throw new PassProblem('MALFORMED', 'invalid base45 character')
       value = value * 45 + digit
     }
-    if (value >= (group.length === 3 ? 65_536 : 256)) throw new PassProblem('MALFORMED', 'a base45 group beyond its bytes')
+    if (value >= (group.length === 3 ? 65_536 : 256)) throw new PassProblem('MALFORMED', 'base45 group out of range')
     if (group.length === 3) bytes[at++] = value >> 8
     bytes[at++] = value & 255
   }

@@ -1,4 +1,4 @@
-/** CBOR (RFC 8949) as this format uses it: deterministic when written, strict when read, whole numbers as keys. */
+/** CBOR (RFC 8949) for the pass format: deterministic encoding, strict decoding and integer keys. */
 import { decode, encode, rfc8949EncodeOptions, Tagged } from 'cborg'
 import { PassProblem } from './problem.ts'
 
@@ -30,7 +30,10 @@ export function read(bytes: Uint8Array): unknown {
   }
 }
 
-/** What stands behind tag 18. @throws PassProblem MALFORMED */
+/**
+ * Decodes the value inside tag 18.
+ * @throws PassProblem MALFORMED
+ */
 export function readTagged(bytes: Uint8Array): unknown {
   let value: unknown
   try {
@@ -44,41 +47,44 @@ export function readTagged(bytes: Uint8Array): unknown {
 
 export const malformed = (why: string): PassProblem => new PassProblem('MALFORMED', why)
 
-/** A value that must be of a kind, or PassProblem MALFORMED saying what is missing. */
+/** Type checks for decoded values. Each throws PassProblem MALFORMED with the name of the invalid field. */
 export const must = {
   map(value: unknown, what: string): Claims {
     if (value instanceof Map) return value as Claims
-    throw malformed(`${what} is no map`)
+    throw malformed(`${what} is not a map`)
   },
   list(value: unknown, what: string): readonly unknown[] {
     if (Array.isArray(value)) return value as unknown[]
-    throw malformed(`${what} is no array`)
+    throw malformed(`${what} is not an array`)
   },
   bytes(value: unknown, what: string, length?: number): Bytes {
     if (value instanceof Uint8Array && (length === undefined || value.length === length)) return new Uint8Array(value)
-    throw malformed(`${what} is no byte string${length === undefined ? '' : ` of ${length}`}`)
+    throw malformed(`${what} is not a byte string${length === undefined ? '' : ` of ${length}`}`)
   },
   text(value: unknown, what: string): string {
     if (typeof value === 'string') return value
-    throw malformed(`${what} is no text`)
+    throw malformed(`${what} is not a text string`)
   },
-  /** A whole number from 0. */
+  /** Requires a non-negative integer. */
   number(value: unknown, what: string): number {
     if (typeof value === 'number' && Number.isSafeInteger(value) && value >= 0) return value
-    throw malformed(`${what} is no whole number`)
+    throw malformed(`${what} is not a non-negative integer`)
   },
   time(value: unknown, what: string): Date {
     const time = new Date(must.number(value, what) * 1000)
-    if (Number.isNaN(time.getTime())) throw malformed(`${what} is no time`)
+    if (Number.isNaN(time.getTime())) throw malformed(`${what} is not a valid time`)
     return time
   },
-  /** No keys but these, so that nothing can be said that is not read. */
+  /** Rejects unknown keys, so that no claim is silently ignored. */
   only(value: Claims, keys: readonly unknown[], what: string): void {
-    for (const key of value.keys()) if (!keys.includes(key)) throw malformed(`${what} says something unknown: ${String(key)}`)
+    for (const key of value.keys()) if (!keys.includes(key)) throw malformed(`${what} has an unknown key: ${String(key)}`)
   },
 }
 
-/** NumericDate: whole seconds since 1970. @throws RangeError for no time at all */
+/**
+ * Converts a time to a NumericDate: whole seconds since 1970.
+ * @throws RangeError for an invalid date or one before 1970
+ */
 export function secondsOf(time: Date): number {
   const seconds = Math.floor(time.getTime() / 1000)
   if (!Number.isSafeInteger(seconds) || seconds < 0) throw new RangeError('not a time after 1970')

@@ -1,4 +1,4 @@
-/** A certificate 证照 as an SD-JWT VC without disclosures, and the verdict on one. The format, for strangers: docs/certificates.md. */
+/** Signs and verifies certificates (证照) as SD-JWT VCs without disclosures. The public specification is docs/certificates.md. */
 import { secondsOf } from './cbor.ts'
 import { type NamedKey, openJws, signJws } from './jws.ts'
 import { maskName } from './pass.ts'
@@ -8,24 +8,24 @@ import { openStatusesTwin, status } from './statuses.ts'
 const typ = 'dc+sd-jwt'
 const vct = 'urn:yigongli:certificate:1'
 
-/** Its entry in a status list. 3 is the value that the draft leaves to each application. */
+/** Status list values. The IETF draft reserves 3 for application-specific use. */
 export const certificateStatus = { VALID: status.valid, TAKEN_BACK: status.revoked, REPLACED: 3 } as const
 
 export interface CertificateContent {
-  /** The address under which its keys are published. */
+  /** The URL at which the issuer's keys are published. */
   issuer: string
   title: string
-  /** Of the holder: masked before it is signed. Empty where the case names nobody. */
+  /** The holder's name, masked before signing. Empty if the case names no person. */
   name: string
   office: string
-  /** That of its case. */
+  /** The case number. */
   number: string
-  /** 1, and one more each time it is issued again. */
+  /** Starts at 1 and increases with each reissue. */
   edition: number
   /** When this edition was issued. */
   issuedAt: Date
   validFrom: Date
-  /** At this second it has ended; null: never. */
+  /** The first second at which the certificate is expired; null if it never expires. */
   expiresAt: Date | null
   status: { index: number; uri: string }
 }
@@ -39,7 +39,7 @@ interface Claims extends Pick<CertificateContent, 'title' | 'name' | 'office' | 
   status: { status_list: { idx: number; uri: string } }
 }
 
-/** `<JWT>~`: everything in it is printed on the paper too, so nothing is left to disclose. */
+/** Signs a certificate as `<JWT>~`. It has no disclosures, because all its claims are also printed on the document. */
 export async function signCertificate(content: CertificateContent, { kid, privateKey }: Signer): Promise<string> {
   const { issuer, title, name, office, number, edition, issuedAt, validFrom, expiresAt, status: entry } = content
   const claims: Claims = {
@@ -58,18 +58,20 @@ export async function signCertificate(content: CertificateContent, { kid, privat
   return `${await signJws({ alg: 'ES256', typ, kid }, claims, privateKey)}~`
 }
 
-/** `UNCHECKED`: the signature fits, and no list says whether it was taken back. */
+/** `UNCHECKED`: the signature is valid, but no current status list is available. */
 export type CertificateOutcome = 'GENUINE' | 'EXPIRED' | 'REPLACED' | 'TAKEN_BACK' | 'UNCHECKED' | 'NOT_OURS'
 
 export interface CertificateVerdict {
   outcome: CertificateOutcome
-  /** Null where nothing of it can be believed. */
+  /** Null if the signature is not trusted. */
   content: CertificateContent | null
 }
 
 /**
- * @param keys as the platform publishes them @param fetchList the status list at an address; undefined when it is not to be had
- * @param at the verifier's clock
+ * Verifies a certificate's signature, status and expiry.
+ * @param keys the platform's published keys
+ * @param fetchList fetches the status list at a URI; returns undefined if it is unavailable
+ * @param at the verifier's current time
  */
 export async function verifyCertificate(
   text: string,
@@ -89,12 +91,15 @@ export async function verifyCertificate(
   if (stands === certificateStatus.TAKEN_BACK) return { outcome: 'TAKEN_BACK', content }
   if (stands === certificateStatus.REPLACED) return { outcome: 'REPLACED', content }
   if (expiresAt !== null && expiresAt <= at) return { outcome: 'EXPIRED', content }
-  // An old list may have been kept by whoever shows the certificate.
+  // The presenter could have saved an old list from before the revocation.
   const isFresh = list !== undefined && at < list.expiresAt
   return { outcome: stands === certificateStatus.VALID && isFresh ? 'GENUINE' : 'UNCHECKED', content }
 }
 
-/** The signed text that a PDF of the platform holds, attached and uncompressed; undefined where it holds none, or different ones. */
+/**
+ * Extracts the signed certificate from a platform PDF, where it is an uncompressed attachment. Returns undefined if there is none or
+ * several different ones.
+ */
 export function certificateIn(file: Uint8Array): string | undefined {
   const [found, ...others] = new Set(new TextDecoder('latin1').decode(file).match(/eyJ[\w-]{1,200}\.[\w-]{1,4000}\.[\w-]{86}~/g))
   return others.length === 0 ? found : undefined

@@ -1,4 +1,4 @@
-/** The bytes as letters and as a picture: RFC 9285, QR codes of version 13 at most, read back by two libraries from bad pictures. */
+/** Tests base45 (RFC 9285), the QR size limit (version 13), and decoding of degraded images by two libraries. */
 import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import fc from 'fast-check'
@@ -21,16 +21,16 @@ describe('base45', () => {
     ['Hello!!', '%69 VD92EX0'],
     ['base-45', 'UJCLQE7W581'],
     ['ietf!', 'QED8WEX0'],
-  ])('of RFC 9285: %s is %s', (text, letters) => {
+  ])('encodes the RFC 9285 example %s as %s', (text, letters) => {
     expect(toBase45(ascii(text))).toBe(letters)
     expect(fromBase45(letters)).toEqual(ascii(text))
   })
 
-  test.each(['GGW', ':::', '::', 'A', 'ABCD', 'a', 'AB,', 'ÄÖ'])('refuses %s', (letters) => {
+  test.each(['GGW', ':::', '::', 'A', 'ABCD', 'a', 'AB,', 'ÄÖ'])('rejects %s', (letters) => {
     expect(() => fromBase45(letters)).toThrow(PassProblem)
   })
 
-  test('gives any bytes back', () => {
+  test('round-trips arbitrary bytes', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 500 }), (bytes) => {
         expect(fromBase45(toBase45(bytes))).toEqual(bytes)
@@ -39,7 +39,7 @@ describe('base45', () => {
   })
 })
 
-describe('a name is masked', () => {
+describe('name masking', () => {
   test.each([
     ['王小明', '王*明'],
     ['王明', '王*'],
@@ -50,10 +50,10 @@ describe('a name is masked', () => {
     ['𠮷小𠮷', '𠮷*𠮷'],
     ['', '*'],
     ['John Smith', 'J*h'],
-  ])('%s is %s', (name, masked) => expect(maskName(name)).toBe(masked))
+  ])('%s becomes %s', (name, masked) => expect(maskName(name)).toBe(masked))
 })
 
-/** Both codes of somebody with these names, each with the version it takes. */
+/** Builds the paper code and the phone code for a name and branch, and returns the branch name as each stores it. */
 async function codesOf(name: string, branch: string, copyOf = content) {
   const bound = await signPass({ ...copyOf, name, branch }, issuer)
   const paper = await signPass({ ...copyOf, name, branch, holder: null }, issuer)
@@ -70,7 +70,7 @@ const drawn = (text: string) => {
 }
 
 describe('a QR code', () => {
-  test('of everyday names: 57 modules on paper, 65 on a phone', async () => {
+  test('with typical names is 57 modules wide on paper and 65 on a phone', async () => {
     const { paper, shown } = await codesOf('王小明', '隔界村党支部')
     expect([drawn(paper), drawn(shown)]).toMatchObject([
       { level: 'M', version: 10, modes: ['Alphanumeric'] },
@@ -83,10 +83,10 @@ describe('a QR code', () => {
 
   test.each([
     ['a long branch', '王小明', '中共金平苗族瑶族傣族自治县金水河镇隔界村支部委员会'],
-    ['a branch without end', '买买提江·阿卜杜热合曼', '流动党员党支部'.repeat(40)],
+    ['an extremely long branch', '买买提江·阿卜杜热合曼', '流动党员党支部'.repeat(40)],
     ['rare characters of four bytes', '𠮷𠮷𠮷', '𠮷'.repeat(80)],
     ['no branch', '王', ''],
-  ])('with %s is never beyond version 13', async (_about, name, branch) => {
+  ])('with %s does not exceed version 13', async (_about, name, branch) => {
     const far = { ...content, status: { uri: 'ygl:530000:99', index: 2 ** 20 - 1 }, expiresAt: later(9e8) }
     const { paper, shown, branches } = await codesOf(name, branch, far)
     expect(drawn(paper).level).toBe('M')
@@ -97,7 +97,7 @@ describe('a QR code', () => {
     }
   })
 
-  test('holds names of any length, and says when an address leaves no room', { timeout: 60_000 }, async () => {
+  test('fits names of any length, and signing fails with TOO_LONG for an oversized status URI', { timeout: 60_000 }, async () => {
     const text = fc.string({ unit: 'grapheme', maxLength: 80 })
     await fc.assert(
       fc.asyncProperty(text, text, async (name, branch) => {
@@ -111,7 +111,7 @@ describe('a QR code', () => {
   })
 })
 
-/** A picture of a code as a camera might see it: five pixels a module, then spoilt. */
+/** Simulates a camera image: renders the code at five pixels per module, then degrades it. */
 async function picture(text: string, spoil: (image: Sharp) => Sharp) {
   const { modules } = drawn(text)
   const [quiet, scale] = [4, 5]
@@ -133,7 +133,7 @@ async function picture(text: string, spoil: (image: Sharp) => Sharp) {
   return { data: Uint8ClampedArray.from(data), width: info.width, height: info.height }
 }
 
-describe('is read back', () => {
+describe('scanning a QR image', () => {
   beforeAll(async () => {
     const wasm = createRequire(import.meta.url).resolve('zxing-wasm/reader/zxing_reader.wasm')
     await prepareZXingModule({ overrides: { wasmBinary: new Uint8Array(readFileSync(wasm)).buffer }, fireImmediately: true })
@@ -147,7 +147,7 @@ describe('is read back', () => {
     ['of low contrast, as in the sun', (image) => image.linear(0.4, 120)],
     ['turned, blurred and pale', (image) => image.rotate(-5, { background: white }).blur(1.2).linear(0.4, 110)],
     ['smaller, 3 pixels a module', (image) => image.resize({ width: 219 })],
-  ])('%s, by jsQR and by ZXing', { timeout: 60_000 }, async (_how, spoil) => {
+  ])('jsQR and ZXing decode an image that is %s', { timeout: 60_000 }, async (_how, spoil) => {
     const long = await codesOf('买买提江·阿卜杜热合曼', '中共金平苗族瑶族傣族自治县金水河镇隔界村支部委员会')
     const usual = await codesOf('王小明', '隔界村党支部')
     for (const text of [usual.paper, usual.shown, long.paper, long.shown]) {

@@ -3,21 +3,21 @@ import { type Bytes, malformed, must, read, write } from './cbor.ts'
 import { fromBase45, toBase45 } from './base45.ts'
 import { PassProblem } from './problem.ts'
 
-/** The pass alone: on paper, and in the phone's store. */
+/** Prefix of a pass without a proof, as printed or stored on the phone. */
 export const markOfPass = 'YGL1:'
-/** The pass with the proof that the phone it was made for shows it now. */
+/** Prefix of a presentation: a pass plus proof that the bound phone is showing it now. */
 export const markOfPresentation = 'YGL2:'
 
 /**
- * Letters in the alphanumeric mode (ISO/IEC 18004, table 7) of a code of version 13: 69 modules, the most that a slow phone reads from another
- * phone's screen, and on paper at 35 mm. M mends 15 % of a code, L 7 %; a screen has no creases.
+ * Alphanumeric capacity of a version 13 QR code (ISO/IEC 18004, table 7). Its 69 modules are the most that a slow phone can read from
+ * another screen, or from paper at 35 mm. Level M corrects 15 % of a code. L corrects 7 %, enough for a screen, which has no creases.
  */
 const lettersOfVersion13 = { M: 483, L: 619 } as const
 
 export type QrLevel = keyof typeof lettersOfVersion13
 
 /**
- * The error correction with which a text fits a QR code of version 13: M where it can be, otherwise L.
+ * Chooses the error correction level at which a text fits a version 13 QR code: M if possible, otherwise L.
  * @throws PassProblem TOO_LONG
  */
 export function qrLevel(text: string): QrLevel {
@@ -26,12 +26,12 @@ export function qrLevel(text: string): QrLevel {
   throw new PassProblem('TOO_LONG', `${text.length} letters are more than a QR code of version 13 holds`)
 }
 
-/** `YGL1:…`: what a paper copy shows. Of a pass bound to a phone it proves nothing by itself: see `present`. */
+/** Encodes a pass as `YGL1:…`, the code on a paper copy. For a phone-bound pass this alone proves nothing: see `present`. */
 export const passText = (pass: Uint8Array): string => markOfPass + toBase45(pass)
 
 export const presentationText = (pass: Bytes, proof: Bytes): string => markOfPresentation + toBase45(write([pass, proof]))
 
-/** The most that any QR code holds; a longer text was pasted and is nothing of ours. */
+/** The capacity of the largest QR code. A longer text was pasted and cannot be a pass. */
 const mostLetters = 4296
 
 interface Code {
@@ -39,9 +39,14 @@ interface Code {
   proof: Bytes | null
 }
 
-/** @returns undefined for a code of something else. @throws PassProblem MALFORMED for one of ours that cannot be read */
+/**
+ * Splits scanned text into pass and proof.
+ * @returns undefined if the text is not a pass code
+ * @throws PassProblem MALFORMED if it has a pass prefix but cannot be decoded
+ */
 export function readCode(text: string): Code | undefined {
-  // No letter of base45 is lost by this: a scanner that types with the shift lock on is read too, and no group ends in a space.
+  // Trimming and upper-casing are safe: base45 has no lower case and no group ends in a space. This supports scanners affected by Caps
+  // Lock.
   if (text.length > mostLetters) return undefined
   const code = text.trim().toUpperCase()
   if (code.startsWith(markOfPass)) return { pass: fromBase45(code.slice(markOfPass.length)), proof: null }

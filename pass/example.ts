@@ -1,6 +1,6 @@
 /**
- * A small province with fixed keys, for tests, vectors and the benchmark: a root, two committees, a holder, and a code for every outcome.
- * TEST KEYS: published with this file, so whatever they sign is worth nothing. No installation trusts them.
+ * Fixtures for tests, vectors and the benchmark: fixed keys for a root, two committees and a holder, and a code for every outcome.
+ * TEST KEYS: they are public, so their signatures prove nothing. No installation trusts them.
  */
 import {
   type IssuerEntry,
@@ -68,14 +68,14 @@ export const signerOf = async (name: KeyName): Promise<Signer> => ({
   privateKey: await privateOf(name),
 })
 
-/** The moment of the example: a gathering on a Thursday evening in Kunming. */
+/** The fixtures' current time: a gathering on a Thursday evening in Kunming. */
 export const now = new Date('2026-11-26T19:30:00+08:00')
 export const later = (seconds: number, from = now): Date => new Date(from.getTime() + seconds * 1000)
 const [hour, day] = [3600, 86_400]
 
 export const roots: RootKey[] = [{ publicKey: publicOf('root'), name: '云南省（测试）', areaCode: '53' }]
 
-/** What nobody must find in a pass. */
+/** Personal data that must never appear in a pass. */
 export const secrets = { name: '王小明', identityNumber: '530000199001010015', phone: '13800000000' }
 
 export const content: PassContent = {
@@ -88,7 +88,7 @@ export const content: PassContent = {
   holder: publicOf('holder'),
 }
 
-/** Places in the list of the example. */
+/** Indexes in the example status list. */
 export const places = { good: 4711, revoked: 4712, suspended: 4713 } as const
 
 export async function issuerEntry(name: KeyName, more: Partial<IssuerEntry> = {}): Promise<IssuerEntry> {
@@ -112,7 +112,7 @@ interface Lists {
   without?: 'statuses' | 'issuers'
 }
 
-/** The trust bundle of the example: lists signed three hours ago and good for three days. */
+/** Builds the example trust bundle. By default its lists were signed three hours ago and are valid for three days. */
 export async function trustBytes({ age = 3 * hour, withdrawnAt, validUntil, without }: Lists = {}): Promise<Uint8Array> {
   const root = await signerOf('root')
   const signed = { issuedAt: later(-age), expiresAt: later(-age + 3 * day) }
@@ -139,7 +139,7 @@ const sign = async (more: Partial<PassContent> = {}, by: KeyName = 'issuer') => 
 const show = async (pass: Uint8Array, proofAge = 5, by: KeyName = 'holder') => present(pass, await privateOf(by), later(-proofAge))
 const placed = (index: number) => ({ status: { uri: 'ygl:53:0', index } })
 
-/** A code for every outcome, and for every way to it. */
+/** Builds a test scenario for every outcome and each of its causes. */
 export async function scenes(): Promise<Scene[]> {
   const trust = await trustBytes()
   const pass = await sign()
@@ -186,13 +186,13 @@ export async function scenes(): Promise<Scene[]> {
   ]
 }
 
-/** A pass that says it is of the issuer and was signed with another key. */
+/** Builds a pass that has the issuer's kid but is signed with another key. */
 async function forged(): Promise<Uint8Array> {
   const { kid } = await signerOf('issuer')
   return signPass(content, { kid, privateKey: await privateOf('thief') })
 }
 
-/** A list as large as can be, with a share taken back at random. */
+/** Builds a status list, of maximum size by default, with a random share of revoked or suspended entries. */
 export function randomStatuses(share: number, seed = 53, length = mostStatuses): Uint8Array {
   let state = seed
   const chance = () => {

@@ -1,6 +1,7 @@
 /**
- * Strangers' software accepts what is good and refuses what is not: COSE and CWT by @ldclabs/cose-ts, the status list by @sd-jwt/jwt-status-list,
- * the twin by @sd-jwt/sd-jwt-vc, its request and response by @openid4vc/openid4vp and dcql, its key binding and signatures by jose.
+ * Interoperability tests: third-party libraries accept valid passes and reject invalid ones. COSE and CWT: @ldclabs/cose-ts. Status list:
+ * @sd-jwt/jwt-status-list. SD-JWT VC (“twin”): @sd-jwt/sd-jwt-vc. Request and response: @openid4vc/openid4vp and dcql. Key binding and
+ * signatures: jose.
  */
 import { readFileSync } from 'node:fs'
 import { Claims, Validator } from '@ldclabs/cose-ts/cwt'
@@ -17,7 +18,7 @@ import { content, issuerEntry, type KeyName, later, now, places, privateOf, publ
 
 const pass = await signPass(content, await signerOf('issuer'))
 const bytesOf = (text: string | undefined): Uint8Array => Uint8Array.from(Buffer.from(text ?? '', 'base64url'))
-/** A key as the stranger's library takes it: a compressed point. */
+/** Converts a test key to the COSE library's format, a compressed point. */
 function foreignKey(name: KeyName): ECDSAKey {
   const { x, y } = publicOf(name)
   return ECDSAKey.fromPublic(Uint8Array.from([((bytesOf(y).at(-1) ?? 0) & 1) === 1 ? 3 : 2, ...bytesOf(x)]))
@@ -25,7 +26,7 @@ function foreignKey(name: KeyName): ECDSAKey {
 const flipped = (bytes: Uint8Array, at: number): Uint8Array => bytes.map((byte, i) => (i === at ? byte ^ 1 : byte))
 
 describe('a COSE and CWT library', () => {
-  test('accepts a pass and reads what it says', () => {
+  test('accepts a pass and reads its claims', () => {
     const { payload, protected: head } = Sign1Message.fromBytes(foreignKey('issuer'), pass)
     const claims = Claims.fromBytes(payload)
     new Validator({ fixedNow: now, expectIssuedInThePast: true }).validate(claims)
@@ -44,7 +45,7 @@ describe('a COSE and CWT library', () => {
     expect(Buffer.from(key.getPublicKey()).equals(foreignKey('holder').getPublicKey())).toBe(true)
   })
 
-  test('refuses an expired one, an altered one and another key', () => {
+  test('rejects an expired pass, an altered pass and the wrong key', () => {
     expect(() =>
       new Validator({ fixedNow: later(71 * 86_400) }).validate(
         Claims.fromBytes(Sign1Message.fromBytes(foreignKey('issuer'), pass).payload),
@@ -80,7 +81,7 @@ describe('a status list library', () => {
   statuses[places.suspended] = 2
   const list = { uri: 'ygl:53:0', issuedAt: now, expiresAt: later(3 * 86_400), statuses }
 
-  test('reads ours, and a COSE library its signature', async () => {
+  test('decodes the CWT status list, whose signature the COSE library accepts', async () => {
     const signed = await signStatuses(list, await signerOf('root'))
     const { payload, protected: head } = Sign1Message.fromBytes(foreignKey('root'), signed)
     const claims = Claims.fromBytes(payload)
@@ -93,7 +94,7 @@ describe('a status list library', () => {
     expect(read.statusList.filter((value) => value !== 0).length).toBe(2)
   })
 
-  test('reads the twin of the list', async () => {
+  test('decodes the JWT status list', async () => {
     const read = getListFromStatusListJWT(await signStatusesTwin(list, await signerOf('root')))
     expect([places.good, places.revoked, places.suspended].map((index) => read.getStatus(index))).toEqual([0, 1, 2])
   })
@@ -106,7 +107,7 @@ const twin = await signTwin(
 )
 const request = { nonce: 'n-0S6_WzA2Mj', audience: 'redirect_uri:https://verifier.example/answer', at: now }
 
-/** A verifier that knows SD-JWT VC and nothing of us. */
+/** Creates a generic SD-JWT VC verifier that uses none of our verification code. */
 async function stranger(issuer: KeyName, statusOf = 0) {
   const statuses = new Uint8Array(5000)
   statuses[places.good] = statusOf
@@ -135,7 +136,7 @@ async function stranger(issuer: KeyName, statusOf = 0) {
 const moment = now.getTime() / 1000
 
 describe('an SD-JWT VC library', () => {
-  test('accepts the twin and what its holder chose to disclose', async () => {
+  test('accepts the credential and sees only the disclosed claims', async () => {
     const shown = await presentTwin(twin, await privateOf('holder'), { ...request, disclose: ['name'] })
     const { payload, header, kb } = await (await stranger('issuer')).verify(shown, { currentDate: moment, keyBindingNonce: request.nonce })
     expect(header).toMatchObject({ alg: 'ES256', typ: 'dc+sd-jwt', kid: await kidOf(publicOf('issuer')) })
@@ -146,7 +147,7 @@ describe('an SD-JWT VC library', () => {
     expect(whole.payload).toMatchObject({ name: '王*明', branch: '隔界村党支部' })
   })
 
-  test('refuses another key, an altered twin, one taken back, an old one, and another’s proof', async () => {
+  test('rejects a wrong key or proof, and an altered, revoked or expired credential', async () => {
     const shown = await presentTwin(twin, await privateOf('holder'), { ...request, disclose: ['name', 'branch'] })
     const options = { currentDate: moment, keyBindingNonce: request.nonce }
     await expect((await stranger('issuer')).verify(shown, options)).resolves.toBeDefined()
@@ -164,7 +165,7 @@ describe('an SD-JWT VC library', () => {
     await expect((await stranger('issuer')).verify(fewer, options)).rejects.toThrow(/sd_hash/)
   })
 
-  test('finds nothing in it that must stay secret', () => {
+  test('finds no full name or identity number in the credential', () => {
     const open = twin
       .split('~')
       .map((piece) =>
@@ -194,7 +195,7 @@ describe('OpenID4VP', () => {
   }
   const query = JSON.parse(readFileSync(new URL('../docs/pass/dcql.json', import.meta.url), 'utf8')) as DcqlQuery.Input
 
-  test('a request for the pass is made, understood, answered and checked', async () => {
+  test('a verifier requests the pass, a wallet responds, and the response verifies', async () => {
     const verifier = new Openid4vpVerifier({ callbacks })
     const { authorizationRequestPayload } = await verifier.createOpenId4vpAuthorizationRequest({
       authorizationRequestPayload: {

@@ -1,6 +1,6 @@
 /**
- * The pass's door: the electronic activity pass (流动党员电子活动证) as bytes. No input or output, no clock: the same code signs on the server,
- * presents on the phone and verifies in a browser without a network. The format, for strangers: docs/pass/README.md.
+ * Entry point for the format of the electronic activity pass (流动党员电子活动证). It uses no I/O and no clock, so the same code signs on
+ * the server, presents on the phone and verifies in an offline browser. The public specification is docs/pass/README.md.
  */
 export { fromBase45, toBase45 } from './base45.ts'
 export { fromBase64url, toBase64url } from './base64url.ts'

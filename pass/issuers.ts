@@ -1,4 +1,7 @@
-/** Which committees may issue passes, certified by the province's root key: one leaked key is withdrawn without touching any other. */
+/**
+ * The list of committees that may issue passes, signed by the province's root key. A leaked issuer key can be withdrawn without affecting
+ * the others.
+ */
 import { malformed, must, read, secondsOf, write } from './cbor.ts'
 import { compressed, jwkOf, kidFrom, kidOf, pointFrom, pointOf } from './keys.ts'
 import { readSign1, sign1, type Signed, type Signer } from './sign1.ts'
@@ -8,22 +11,22 @@ export interface IssuerEntry {
   /** See `kidOf`. */
   kid: string
   publicKey: JsonWebKey
-  /** Of the committee, as a person at the door reads it. */
+  /** The committee's name, as shown to the person who checks the pass. */
   name: string
   areaCode: string
-  /** What it signs from here… */
+  /** Start of the period in which the key may sign, inclusive. */
   validFrom: Date
-  /** …to here, both included, is good. */
+  /** End of the period in which the key may sign, inclusive. */
   validUntil: Date
   /**
-   * What it signed at or after this moment is refused; null for a key in use. A committee that ends: the day it ends, and earlier passes stay good.
-   * A key that leaked: `validFrom`, since a thief writes any date, and this committee's passes alone are signed anew.
+   * Passes issued at or after this time are rejected; null for an active key. For a dissolved committee, use its end date, so that earlier
+   * passes stay valid. For a leaked key, use `validFrom`, because an attacker can backdate; only this committee's passes need reissuing.
    */
   withdrawnAt: Date | null
 }
 
 export interface IssuersContent {
-  /** Names the list; a newer one of the same name takes its place. For example `ygl:53:issuers`. */
+  /** The list's name, such as `ygl:53:issuers`. A newer list with the same name replaces it. */
   uri: string
   issuedAt: Date
   expiresAt: Date
@@ -35,10 +38,13 @@ const claim = { subject: 2, expires: 4, issued: 6, issuers: -65_539 } as const
 /** kid, key, name, area, from, until, withdrawn. */
 const partsOfEntry = 7
 
-/** @throws PassProblem MALFORMED when a key is not on P-256 or a kid not its name */
+/**
+ * Signs an issuer list with a root key.
+ * @throws PassProblem MALFORMED if a key is not on P-256 or does not match its kid
+ */
 export async function signIssuers({ uri, issuedAt, expiresAt, issuers }: IssuersContent, root: Signer): Promise<Uint8Array> {
   const entries = issuers.map(async ({ kid, publicKey, name, areaCode, validFrom, validUntil, withdrawnAt }) => {
-    if (kid !== (await kidOf(publicKey))) throw malformed(`${kid} is not the name of the key of ${name}`)
+    if (kid !== (await kidOf(publicKey))) throw malformed(`${kid} does not match the key of ${name}`)
     const times = [secondsOf(validFrom), secondsOf(validUntil), withdrawnAt === null ? null : secondsOf(withdrawnAt)]
     return [kidFrom(kid), compressed(pointOf(publicKey)), name, areaCode, ...times]
   })
@@ -51,7 +57,7 @@ export async function signIssuers({ uri, issuedAt, expiresAt, issuers }: Issuers
   return sign1(write(claims), root.privateKey, { kid: root.kid, typ })
 }
 
-/** Is this signed list one of issuers? */
+/** Checks whether a signed message is an issuer list. */
 export const isIssuers = (signed: Signed): boolean => signed.typ === typ
 
 /** @throws PassProblem MALFORMED */

@@ -1,4 +1,4 @@
-/** JWS (RFC 7515) with ES256, for the twins and for certificates. */
+/** JWS (RFC 7515) with ES256, for certificates and the JWT forms (“twins”) of passes and status lists. */
 import { fromBase64url, toBase64url } from './base64url.ts'
 import { pointOf, signing, verifyingKey } from './keys.ts'
 
@@ -10,7 +10,7 @@ export async function signJws(header: object, payload: object, key: CryptoKey): 
   return `${text}.${toBase64url(new Uint8Array(await crypto.subtle.sign(signing, key, encode(text))))}`
 }
 
-/** A public key as it is published. */
+/** A published public key with its id. */
 export type NamedKey = JsonWebKey & { kid: string }
 
 function objectIn(text: string): Record<string, unknown> {
@@ -21,7 +21,7 @@ function objectIn(text: string): Record<string, unknown> {
   }
 }
 
-/** The payload, if one of these keys signed exactly this text as this type; else undefined. */
+/** Verifies a JWS and returns its payload. Returns undefined unless it has this `typ` and one of the keys signed it. */
 export async function openJws(text: string, typ: string, keys: readonly NamedKey[]): Promise<Record<string, unknown> | undefined> {
   const [head = '', payload = '', written = '', ...more] = text.split('.')
   const header = objectIn(head)
@@ -29,7 +29,7 @@ export async function openJws(text: string, typ: string, keys: readonly NamedKey
   const signature = fromBase64url(written)
   if (key === undefined || signature === undefined || more.length > 0 || header['alg'] !== 'ES256' || header['typ'] !== typ)
     return undefined
-  // The last letter has four bits to spare: with others there it would be another text with the same signature.
+  // Require canonical base64url: the last character has four unused bits, so different texts could carry the same signature.
   if (toBase64url(signature) !== written) return undefined
   const fits = await crypto.subtle.verify(signing, await verifyingKey(pointOf(key)), signature, encode(`${head}.${payload}`))
   return fits ? objectIn(payload) : undefined

@@ -1,4 +1,4 @@
-/** Keys on P-256: JWK at the door, compressed points in the bytes, CryptoKeys where something is signed or checked. */
+/** P-256 key conversions: JWK in the API, compressed points in the encoded format, and CryptoKey for signing and verifying. */
 import { type Bytes, malformed } from './cbor.ts'
 import { fromBase64url, toBase64url } from './base64url.ts'
 
@@ -6,7 +6,7 @@ export const algorithm = { name: 'ECDSA', namedCurve: 'P-256' } as const
 export const signing = { name: 'ECDSA', hash: 'SHA-256' } as const
 export const kidBytes = 8
 
-/** x of a point, and which of the two y. */
+/** A curve point as its x coordinate and the parity of y. */
 export interface Point {
   x: Bytes
   odd: boolean
@@ -29,7 +29,10 @@ function bytesOf(number: bigint): Bytes {
   return Uint8Array.from({ length: coordinateBytes }, (_, i) => Number.parseInt(hex.slice(2 * i, 2 * i + 2), 16))
 }
 
-/** Web Crypto takes no compressed points everywhere, so y is worked out here. @throws PassProblem MALFORMED when no such point is on the curve */
+/**
+ * Decompresses a point by computing y, because not every Web Crypto implementation accepts compressed points.
+ * @throws PassProblem MALFORMED if the point is not on the curve
+ */
 export function uncompressed({ x, odd }: Point): Bytes {
   const abscissa = numberOf(x)
   const square = (((abscissa * abscissa * abscissa - 3n * abscissa + b) % p) + p) % p
@@ -38,7 +41,7 @@ export function uncompressed({ x, odd }: Point): Bytes {
     root = (root * root) % p
     if (bit === '1') root = (root * square) % p
   }
-  if (x.length !== coordinateBytes || abscissa >= p || (root * root) % p !== square) throw malformed('no point of P-256')
+  if (x.length !== coordinateBytes || abscissa >= p || (root * root) % p !== square) throw malformed('the point is not on P-256')
   const y = (root & 1n) === (odd ? 1n : 0n) ? root : p - root
   const point = new Uint8Array(1 + 2 * coordinateBytes)
   point[0] = 4
@@ -47,7 +50,10 @@ export function uncompressed({ x, odd }: Point): Bytes {
   return point
 }
 
-/** @throws PassProblem MALFORMED when it is no public key on P-256 */
+/**
+ * Converts a JWK to a point.
+ * @throws PassProblem MALFORMED if it is not a P-256 public key
+ */
 export function pointOf({ kty, crv, x, y }: JsonWebKey): Point {
   const [abscissa, ordinate] = [fromBase64url(x ?? ''), fromBase64url(y ?? '')]
   if (kty !== 'EC' || crv !== 'P-256' || abscissa?.length !== coordinateBytes || ordinate?.length !== coordinateBytes)
@@ -58,11 +64,11 @@ export function pointOf({ kty, crv, x, y }: JsonWebKey): Point {
       .subarray(1 + coordinateBytes)
       .some((byte, i) => byte !== ordinate[i])
   )
-    throw malformed('no point of P-256')
+    throw malformed('the point is not on P-256')
   return point
 }
 
-/** A point as SEC 1 compresses it: 33 bytes, the first 2 or 3. */
+/** Encodes a point in SEC 1 compressed form: 33 bytes, starting with 2 or 3. */
 export function compressed({ x, odd }: Point): Bytes {
   const bytes = new Uint8Array(1 + coordinateBytes)
   bytes[0] = odd ? 3 : 2
@@ -92,9 +98,9 @@ export async function verifyingKey(point: Point): Promise<CryptoKey> {
 }
 
 /**
- * The name of a key: the first 8 bytes of its JWK thumbprint (RFC 7638, SHA-256), as base64url. Two keys with the same name are as good as
- * impossible among thousands of issuers, and a name decides nothing: the signature does.
- * @throws PassProblem MALFORMED when it is no public key on P-256
+ * Computes a key id: the first 8 bytes of the JWK thumbprint (RFC 7638, SHA-256) in base64url. A collision among thousands of issuers is
+ * practically impossible, and trust depends on the signature, not on the id.
+ * @throws PassProblem MALFORMED if it is not a P-256 public key
  */
 export async function kidOf(publicKey: JsonWebKey): Promise<string> {
   const { crv, kty, x, y } = jwkOf(pointOf(publicKey))
@@ -102,7 +108,10 @@ export async function kidOf(publicKey: JsonWebKey): Promise<string> {
   return toBase64url(new Uint8Array(digest).subarray(0, kidBytes))
 }
 
-/** The 8 bytes of a name. @throws PassProblem MALFORMED */
+/**
+ * Decodes a key id to its 8 bytes.
+ * @throws PassProblem MALFORMED
+ */
 export function kidFrom(kid: string): Bytes {
   const bytes = fromBase64url(kid)
   if (bytes?.length !== kidBytes) throw malformed('a kid is 8 bytes as base64url')

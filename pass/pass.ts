@@ -1,4 +1,4 @@
-/** The pass itself: what it says, and what it must not say. No identity number, no phone number, no picture, no id of the member. */
+/** Encodes, signs and parses a pass. A pass must never contain an identity number, phone number, photo or member id. */
 import { type Bytes, type Claims, malformed, must, read, secondsOf, write } from './cbor.ts'
 import { passText, presentationText, qrLevel } from './code.ts'
 import { jwkOf, type Point, pointOf } from './keys.ts'
@@ -7,18 +7,18 @@ import { proofBytes } from './proof.ts'
 import { readSign1, sign1, type Signed, type Signer } from './sign1.ts'
 
 export interface PassContent {
-  /** UUID of this signed copy, another for each that is signed: never the id of the member. */
+  /** A new UUID for each signed copy. Never the member's id. */
   copyId: string
   issuedAt: Date
-  /** From this moment on it is no longer good. */
+  /** The pass is invalid from this time on. */
   expiresAt: Date
-  /** The whole name; only `maskName` of it is signed. */
+  /** The full name. Only its `maskName` form is signed. */
   name: string
-  /** The short name of the home branch. What is too long for the code ends in `…`. */
+  /** The home branch's short name. Truncated with `…` if it does not fit the QR code. */
   branch: string
-  /** Where revocation is looked up: the list, for example `ygl:53:0`, and the place in it. */
+  /** The status list to check for revocation, such as `ygl:53:0`, and the index in it. */
   status: { uri: string; index: number }
-  /** The public half of the key in the holder's phone; null for a copy on paper. */
+  /** The public key of the holder's phone; null for a paper copy. */
   holder: JsonWebKey | null
 }
 
@@ -32,14 +32,14 @@ const [typeEc2, curveP256] = [2, 1]
 const clusters = new Intl.Segmenter('zh', { granularity: 'grapheme' })
 const charactersOf = (text: string): string[] => Array.from(clusters.segment(text.normalize('NFC').trim()), ({ segment }) => segment)
 
-/** 王小明 → 王*明, 王明 → 王*, 阿卜杜拉·买买提 → 阿*提: first and last character; one star, however many stand between. */
+/** Masks a name, with one star for any number of hidden characters: 王小明 → 王*明, 王明 → 王*, 阿卜杜拉·买买提 → 阿*提. */
 export function maskName(name: string): string {
   const [first = '', ...rest] = charactersOf(name)
   return rest.length < 2 ? `${first}*` : `${first}*${rest.at(-1) ?? ''}`
 }
 
 function bytesOfId(id: string): Bytes {
-  if (!/^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i.test(id)) throw malformed('a copy is named by a UUID')
+  if (!/^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i.test(id)) throw malformed('copyId must be a UUID')
   return Uint8Array.from(id.replaceAll('-', '').match(/../g) ?? [], (pair) => Number.parseInt(pair, 16))
 }
 
@@ -69,10 +69,10 @@ const keyOf = ({ x, odd }: Point) =>
     [ec2.y, odd],
   ])
 
-/** Around the claims stand tag, header with kid, and signature; the length of the claims takes up to three bytes of it. */
+/** Size of the envelope around the claims: tag, header with kid, signature, and up to three bytes for the claims' length. */
 const bytesAround = 86
 
-/** Does a code of version 13 hold it, by itself on paper or with a proof on a screen? */
+/** Checks whether the claims fit a version 13 QR code: alone on paper, or with a proof on a screen. */
 function fits(claims: Bytes, bound: boolean): boolean {
   const pass = new Uint8Array(bytesAround + claims.length)
   try {
@@ -82,7 +82,10 @@ function fits(claims: Bytes, bound: boolean): boolean {
   }
 }
 
-/** The claims with as much of the branch's name as the code holds. @throws PassProblem TOO_LONG when it does not fit without any branch */
+/**
+ * Encodes the claims, truncating the branch name until they fit the QR code.
+ * @throws PassProblem TOO_LONG if they do not fit even without it
+ */
 function fittingClaims(content: PassContent): Bytes {
   const bound = content.holder !== null
   const whole = charactersOf(content.branch)
@@ -95,15 +98,16 @@ function fittingClaims(content: PassContent): Bytes {
 }
 
 /**
- * Signs a pass: a CWT in a COSE_Sign1 (tag 18), ES256.
- * @throws PassProblem TOO_LONG · MALFORMED when a copy id is no UUID, a kid not 8 bytes, the holder's key no public key on P-256
+ * Signs a pass as a CWT in a COSE_Sign1 (tag 18) with ES256.
+ * @throws PassProblem TOO_LONG if it does not fit a QR code
+ * @throws PassProblem MALFORMED if the copy id is not a UUID, the kid is not 8 bytes, or the holder's key is not a P-256 public key
  */
 export async function signPass(content: PassContent, issuer: Signer): Promise<Uint8Array> {
-  if (content.expiresAt <= content.issuedAt) throw new RangeError('a pass ends after it was issued')
+  if (content.expiresAt <= content.issuedAt) throw new RangeError('expiresAt must be after issuedAt')
   return sign1(fittingClaims(content), issuer.privateKey, { kid: issuer.kid })
 }
 
-/** A pass as it was read, before anything was checked. */
+/** A parsed pass that is not yet verified. */
 export interface ReadPass {
   kid: string
   signed: Signed
@@ -120,7 +124,7 @@ export interface ReadPass {
 /** @throws PassProblem MALFORMED */
 export function readPass(bytes: Uint8Array): ReadPass {
   const signed = readSign1(bytes)
-  if (signed.kid === null || signed.typ !== null) throw malformed('signed, but no pass')
+  if (signed.kid === null || signed.typ !== null) throw malformed('the signed message is not a pass')
   const claims = must.map(read(signed.payload), 'claims')
   must.only(claims, Object.values(claim), 'the pass')
   const list = must.map(must.map(claims.get(claim.status), 'status').get('status_list'), 'status_list')
@@ -145,7 +149,10 @@ function holderOf(confirmation: Claims): Point {
   return { x: must.bytes(key.get(ec2.x), 'x', 32), odd }
 }
 
-/** What a pass says, for its holder's own screen; nothing is checked. @throws PassProblem MALFORMED */
+/**
+ * Decodes a pass for display to its holder, without verifying it.
+ * @throws PassProblem MALFORMED
+ */
 export function contentOf(pass: Uint8Array) {
   const { copyId, issuedAt, expiresAt, name, branch, status, holder, kid } = readPass(pass)
   return { kid, copyId, issuedAt, expiresAt, name, branch, status, holder: holder === null ? null : jwkOf(holder) }

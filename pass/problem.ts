@@ -1,7 +1,7 @@
-/** `MALFORMED` not written as the format says · `SIGNATURE` signed by nobody trusted, or changed since · `TOO_LONG` no QR code of version 13 holds it. */
+/** `MALFORMED`: invalid format. `SIGNATURE`: untrusted signer or altered data. `TOO_LONG`: does not fit a version 13 QR code. */
 export type ProblemCode = 'MALFORMED' | 'SIGNATURE' | 'TOO_LONG'
 
-/** What goes wrong while signing, presenting or opening the trust bundle. `verify` throws nothing: it answers with a verdict. */
+/** An error in signing, presenting or opening the trust bundle. `verify` does not throw it and returns a verdict instead. */
 export class PassProblem extends Error {
   override readonly name = 'PassProblem'
   readonly code: ProblemCode

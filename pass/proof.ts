@@ -1,20 +1,20 @@
-/** The holder's proof: the phone a pass was made for signs, now, that it shows this very pass. */
+/** The holder's proof of possession: the bound phone signs the pass together with the current time. */
 import { type Bytes, must, read, secondsOf, write } from './cbor.ts'
 import { presentationText } from './code.ts'
 import { type Signed, isSignedBy, readSign1, sign1 } from './sign1.ts'
 
 /**
- * Seconds a proof is good for. Long enough to walk up to a table and be scanned at the second attempt with phones whose clocks differ by some
- * seconds; too short to send a screenshot to somebody who then opens it at another door. The phone makes a new one every 10 seconds or so.
+ * A proof's lifetime in seconds. Long enough to reach a table and scan twice with a few seconds of clock skew, but too short to send a
+ * screenshot for use at another entrance. The phone creates a new proof about every 10 seconds.
  */
 export const proofSeconds = 30
 
-/** A proof is always as long as this until 2106: header, time in four bytes, signature. */
+/** A proof's size in bytes: header, four-byte time and signature. Constant until 2106. */
 export const proofBytes = 81
 
 const issued = 6
 
-/** What is signed along: that it is a presentation of this format, and the pass byte by byte. */
+/** Builds the external data that a proof also signs: the presentation prefix and the exact bytes of the pass. */
 const contextOf = (pass: Uint8Array): Bytes => {
   const mark = new TextEncoder().encode('YGL2:')
   const context = new Uint8Array(mark.length + pass.length)
@@ -24,8 +24,8 @@ const contextOf = (pass: Uint8Array): Bytes => {
 }
 
 /**
- * A pass as the holder's phone shows it at a moment: `YGL2:…`, good for `proofSeconds`.
- * @param holderKey the private half of the key the pass was signed for; may stay in the browser, not extractable
+ * Creates the `YGL2:…` code that the holder's phone shows. It is valid for `proofSeconds`.
+ * @param holderKey the private key to which the pass is bound; it may be a non-extractable browser key
  */
 export async function present(pass: Uint8Array, holderKey: CryptoKey, at: Date): Promise<string> {
   const payload = write(new Map([[issued, secondsOf(at)]]))
@@ -46,5 +46,6 @@ export function readProof(bytes: Uint8Array): Proof {
   return { signed, at: must.time(claims.get(issued), 'time of the proof') }
 }
 
+/** Checks that the holder's key signed this proof for this pass. */
 export const proves = (proof: Proof, pass: Uint8Array, holder: CryptoKey): Promise<boolean> =>
   isSignedBy(proof.signed, holder, contextOf(pass))

@@ -1,4 +1,4 @@
-/** COSE_Sign1 (RFC 9052 §4.2) with ES256, the one signature of passes, proofs and lists. */
+/** COSE_Sign1 (RFC 9052 §4.2) with ES256: the signature format of passes, proofs and lists. */
 import { type Bytes, malformed, must, read, readTagged, tagged, write } from './cbor.ts'
 import { kidBytes, kidFrom, signing } from './keys.ts'
 import { toBase64url } from './base64url.ts'
@@ -9,18 +9,18 @@ const es256 = -7
 const signatureBytes = 64
 const nothing = new Uint8Array()
 
-/** Who signs: the key, and the name others find its public half by. */
+/** A private key and the id by which verifiers find its public key. */
 export interface Signer {
   /** base64url of 8 bytes, see `kidOf`. */
   kid: string
-  /** ECDSA on P-256, may sign. */
+  /** An ECDSA P-256 key with the `sign` usage. */
   privateKey: CryptoKey
 }
 
 export interface Signed {
   /** As base64url; null where the key is known from elsewhere. */
   kid: string | null
-  /** What it is, for everything but passes and proofs; null there. */
+  /** The content type; null for passes and proofs. */
   typ: string | null
   payload: Bytes
   /** The protected header as it was signed. */
@@ -33,11 +33,11 @@ const toBeSigned = (head: Bytes, context: Bytes, payload: Bytes): Bytes => write
 interface How {
   kid?: string
   typ?: string
-  /** external_aad: what is signed along without being sent. */
+  /** external_aad: data that is signed but not transmitted. */
   context?: Bytes
 }
 
-/** Signs; the result carries tag 18. */
+/** Signs a payload and returns a COSE_Sign1 with tag 18. */
 export async function sign1(payload: Bytes, privateKey: CryptoKey, { kid, typ, context = nothing }: How): Promise<Bytes> {
   const parameters = new Map<number, unknown>([[header.algorithm, es256]])
   if (kid !== undefined) parameters.set(header.kid, kidFrom(kid))
@@ -47,7 +47,10 @@ export async function sign1(payload: Bytes, privateKey: CryptoKey, { kid, typ, c
   return tagged([head, new Map(), payload, new Uint8Array(signature)])
 }
 
-/** Takes it apart and checks nothing yet. @throws PassProblem MALFORMED, also for headers this format does not have */
+/**
+ * Parses a COSE_Sign1 without verifying its signature.
+ * @throws PassProblem MALFORMED, also for unsupported headers
+ */
 export function readSign1(bytes: Uint8Array): Signed {
   const parts = must.list(readTagged(bytes), 'COSE_Sign1')
   if (parts.length !== 4) throw malformed('a COSE_Sign1 has four parts')
@@ -55,7 +58,7 @@ export function readSign1(bytes: Uint8Array): Signed {
   const parameters = must.map(read(head), 'protected header')
   must.only(parameters, Object.values(header), 'protected header')
   if (parameters.get(header.algorithm) !== es256) throw malformed('signed with another algorithm than ES256')
-  if (must.map(parts[1], 'unprotected header').size > 0) throw malformed('an unprotected header says something nobody signed')
+  if (must.map(parts[1], 'unprotected header').size > 0) throw malformed('the unprotected header must be empty')
   const [kid, typ] = [parameters.get(header.kid), parameters.get(header.typ)]
   return {
     kid: kid === undefined ? null : toBase64url(must.bytes(kid, 'kid', kidBytes)),
@@ -66,7 +69,7 @@ export function readSign1(bytes: Uint8Array): Signed {
   }
 }
 
-/** Was this signed with the private half of this key, unchanged since? */
+/** Verifies the signature against a public key. */
 export async function isSignedBy({ head, payload, signature }: Signed, publicKey: CryptoKey, context: Bytes = nothing): Promise<boolean> {
   return crypto.subtle.verify(signing, publicKey, signature, toBeSigned(head, context, payload))
 }

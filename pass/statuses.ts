@@ -1,17 +1,17 @@
-/** Which passes were taken back: a Token Status List (IETF draft-ietf-oauth-status-list) as CWT, two bits a pass, compressed with zlib. */
+/** Pass revocation: a Token Status List (IETF draft-ietf-oauth-status-list) as CWT, with two bits per pass, compressed with zlib. */
 import { fromBase64url, toBase64url } from './base64url.ts'
 import { type Bytes, malformed, must, read, secondsOf, write } from './cbor.ts'
 import { PassProblem } from './problem.ts'
 import { type NamedKey, openJws, signJws } from './jws.ts'
 import { readSign1, sign1, type Signed, type Signer } from './sign1.ts'
 
-/** Values of the draft's registry. 3 is left free and treated as SUSPENDED by who does not know it. */
+/** Values from the draft's registry. 3 is application-specific; a verifier that does not know it treats it as SUSPENDED. */
 export const status = { valid: 0, revoked: 1, suspended: 2 } as const
 
-/** Entries of a list at most: 2.3 million passes take three, and a list that is opened never asks for more memory than this. */
+/** Maximum entries per list, so 2.3 million passes need three lists. Also limits the memory used to open a list. */
 export const mostStatuses = 2 ** 20
 
-/** Seconds after which a verifier with a network looks for a newer list: often enough to hear of a lost phone on the same morning. */
+/** How often an online verifier refreshes the list, in seconds: often enough to learn of a lost phone on the same morning. */
 const lookAgainSeconds = 4 * 3600
 
 const typ = 'application/statuslist+cwt'
@@ -21,10 +21,10 @@ const bits = 2
 const perByte = 8 / bits
 
 export interface StatusesContent {
-  /** What passes name it by, for example `ygl:53:0`. */
+  /** The name by which passes refer to the list, such as `ygl:53:0`. */
   uri: string
   issuedAt: Date
-  /** After this moment a verdict says how old the list is. */
+  /** After this time, verdicts warn about the list's age. */
   expiresAt: Date
   /** One status 0…3 for each index, at most 2²⁰. */
   statuses: Uint8Array
@@ -43,8 +43,8 @@ export async function signStatuses(list: StatusesContent, root: Signer): Promise
 }
 
 /**
- * The same list as a JWT, for verifiers of the twin (`Accept: application/statuslist+jwt`): a third longer.
- * @throws RangeError for more than 2²⁰ entries or a status beyond 3
+ * Signs the list as a JWT for SD-JWT VC verifiers (`Accept: application/statuslist+jwt`). It is a third longer than the CWT.
+ * @throws RangeError for more than 2²⁰ entries or a status above 3
  */
 export async function signStatusesTwin({ uri, issuedAt, expiresAt, statuses }: StatusesContent, root: Signer): Promise<string> {
   const payload = {
@@ -57,7 +57,7 @@ export async function signStatusesTwin({ uri, issuedAt, expiresAt, statuses }: S
   return signJws({ alg: 'ES256', typ: typOfTwin, kid: root.kid }, payload, root.privateKey)
 }
 
-/** The first index in the lowest bits of the first byte, as the draft has it. */
+/** Packs the statuses as the draft specifies, with index 0 in the lowest bits of the first byte. */
 function pack(statuses: Uint8Array): Bytes {
   if (statuses.length > mostStatuses) throw new RangeError(`a status list holds ${mostStatuses} entries`)
   const packed = new Uint8Array(Math.ceil(statuses.length / perByte))
@@ -78,7 +78,7 @@ export interface Statuses {
   at(index: number): number | undefined
 }
 
-/** Is this signed list one of statuses? */
+/** Checks whether a signed message is a status list. */
 export const isStatuses = (signed: Signed): boolean => signed.typ === typ
 
 /** @throws PassProblem MALFORMED */
@@ -95,7 +95,10 @@ export async function readStatuses(bytes: Uint8Array): Promise<Statuses> {
   }
 }
 
-/** The list as a JWT; undefined unless one of these keys signed it. @throws PassProblem MALFORMED */
+/**
+ * Verifies and decodes a JWT status list. Returns undefined unless one of the keys signed it.
+ * @throws PassProblem MALFORMED
+ */
 export async function openStatusesTwin(text: string, keys: readonly NamedKey[]): Promise<Statuses | undefined> {
   const claims = (await openJws(text, typOfTwin, keys)) as
     | { sub: string; iat: number; exp: number; status_list: { lst: string } }
@@ -115,7 +118,7 @@ async function deflate(bytes: Bytes): Promise<Bytes> {
   return new Uint8Array(await new Response(new Blob([bytes]).stream().pipeThrough(new CompressionStream('deflate'))).arrayBuffer())
 }
 
-/** Stops at the size of a full list, so that a few bytes cannot swell to fill a phone. */
+/** Decompresses up to the size of a full list, which protects phones from decompression bombs. */
 async function inflate(bytes: Bytes): Promise<Bytes> {
   const most = mostStatuses / perByte
   const whole = new Uint8Array(most)

@@ -1,4 +1,7 @@
-/** What a verifier holds to work without a network: root keys, issuers, statuses. Opened and checked once, asked many times. */
+/**
+ * The trust bundle that a verifier needs offline: root keys, issuer lists and status lists. It is verified once and then queried many
+ * times.
+ */
 import { malformed, must, read, write } from './cbor.ts'
 import { type IssuerEntry, isIssuers, readIssuers } from './issuers.ts'
 import { compressed, jwkOf, kidOf, pointFrom, pointOf, verifyingKey } from './keys.ts'
@@ -6,26 +9,26 @@ import { PassProblem } from './problem.ts'
 import { isSignedBy, readSign1 } from './sign1.ts'
 import { isStatuses, readStatuses, type Statuses } from './statuses.ts'
 
-/** A province's key, which certifies its committees' keys and signs its status lists. Several of one area are trusted while one takes over from another. */
+/** A province's key, which certifies its committees' keys and signs its status lists. An area has several during key rotation. */
 export interface RootKey {
   publicKey: JsonWebKey
-  /** Whose, as a person reads it. */
+  /** The owner's display name. */
   name: string
-  /** The area it speaks for, for example `53`: its lists count for passes of that area only. */
+  /** The root's area, such as `53`. Its lists apply only to passes of that area. */
   areaCode: string
 }
 
 export interface TrustContent {
   roots: readonly RootKey[]
-  /** As `signIssuers` made them. */
+  /** Results of `signIssuers`. */
   issuers: readonly Uint8Array[]
-  /** As `signStatuses` made them. */
+  /** Results of `signStatuses`. */
   statuses: readonly Uint8Array[]
 }
 
 const part = { roots: 1, issuers: 2, statuses: 3 } as const
 
-/** The bundle that is served. It needs no signature of its own: what is in it is signed by the roots. */
+/** Encodes the bundle for download. It needs no signature of its own, because the roots sign its lists. */
 export function packTrust({ roots, issuers, statuses }: TrustContent): Uint8Array {
   return write(
     new Map<number, unknown>([
@@ -37,9 +40,9 @@ export function packTrust({ roots, issuers, statuses }: TrustContent): Uint8Arra
 }
 
 interface Known extends IssuerEntry {
-  /** Of the root that certified it. */
+  /** Area of the root that certified the issuer. */
   area: string
-  /** Of the list it stands in. */
+  /** Issue and expiry times of the list that contains the issuer. */
   listedAt: Date
   listExpiresAt: Date
 }
@@ -50,7 +53,7 @@ export interface KnownList {
   expiresAt: Date
 }
 
-/** An open bundle. Made by `openTrust`. */
+/** A verified trust bundle, created by `openTrust`. */
 export class Trust {
   readonly roots: readonly RootKey[]
   readonly #issuers: ReadonlyMap<string, Known>
@@ -63,7 +66,7 @@ export class Trust {
     this.#statuses = statuses
   }
 
-  /** All issuers known, withdrawn and ended ones too. */
+  /** All known issuers, including withdrawn and expired ones. */
   get issuers(): IssuerEntry[] {
     return [...this.#issuers.values()]
   }
@@ -73,22 +76,19 @@ export class Trust {
     return Array.from(this.#statuses.values(), ({ uri, issuedAt, expiresAt }) => ({ uri, issuedAt, expiresAt }))
   }
 
-  /** As of when revocations are known: when the oldest status list was signed; null without any. */
+  /** The signing time of the oldest status list, up to which revocations are known; null without lists. */
   get asOf(): Date | null {
     const times = this.lists.map(({ issuedAt }) => issuedAt.getTime())
     return times.length === 0 ? null : new Date(Math.min(...times))
   }
 
-  /**
-   * The issuer of a pass whose status stands in this list. Only the roots of the area that the list is named by speak for it: another province may
-   * list the same key.
-   */
+  /** Finds a pass's issuer. Only the roots of the area named in `statusUri` count, because another province may list the same key. */
   issuer(kid: string, statusUri: string): Known | undefined {
     const root = this.roots.find(({ areaCode }) => statusUri.startsWith(`ygl:${areaCode}`))
     return root && this.#issuers.get(nameIn(root.areaCode, kid))
   }
 
-  /** The key of an issuer, made once. */
+  /** Returns an issuer's CryptoKey, cached after the first import. */
   keyOf(issuer: Known): Promise<CryptoKey> {
     const made = this.#keys.get(issuer) ?? verifyingKey(pointOf(issuer.publicKey))
     this.#keys.set(issuer, made)
@@ -103,13 +103,14 @@ export class Trust {
 const nameIn = (area: string, name: string) => `${area} ${name}`
 
 interface OpenOptions {
-  /** The roots to trust, where a verifier brings its own; otherwise those in the bundle, which is then as trustworthy as the way it came. */
+  /** The verifier's own trusted roots. Default: the roots in the bundle, which is then only as trustworthy as its transport. */
   anchors?: readonly RootKey[]
 }
 
 /**
- * Opens a bundle and checks every signature in it. Lists of roots that are not trusted are left out; of two lists of one name the newer counts.
- * @throws PassProblem MALFORMED when it is no such bundle · SIGNATURE when a list was not signed by the root it names
+ * Parses a bundle and verifies its signatures. Ignores lists from untrusted roots. Of two lists with the same name, the newer wins.
+ * @throws PassProblem MALFORMED if the bytes are not a bundle
+ * @throws PassProblem SIGNATURE if a list was not signed by the root that it names
  */
 export async function openTrust(bytes: Uint8Array, { anchors }: OpenOptions = {}): Promise<Trust> {
   const bundle = must.map(read(bytes), 'trust bundle')
@@ -122,7 +123,7 @@ export async function openTrust(bytes: Uint8Array, { anchors }: OpenOptions = {}
       }),
     ),
   )
-  /** The area of the root that signed it; undefined for a root that is not trusted. */
+  /** Verifies a list and returns its root's area, or undefined if the root is not trusted. */
   async function areaOf(list: Uint8Array, isKind: typeof isIssuers): Promise<string | undefined> {
     const signed = readSign1(list)
     if (!isKind(signed)) throw malformed('a list of another kind')

@@ -1,4 +1,4 @@
-/** The pass once more as SD-JWT VC, for wallets and verifiers that know nothing of this platform. Same content, same issuer key, longer. */
+/** The “twin”: the pass as an SD-JWT VC, for third-party wallets and verifiers. It has the same content and issuer key, but is longer. */
 import { fromBase64url, toBase64url } from './base64url.ts'
 import { secondsOf } from './cbor.ts'
 import { encode, part, signJws } from './jws.ts'
@@ -13,10 +13,10 @@ const saltBytes = 16
 const digestOf = async (text: string): Promise<string> => toBase64url(new Uint8Array(await crypto.subtle.digest('SHA-256', encode(text))))
 
 /**
- * The twin: `<JWT>~<name>~<branch>~`, name (masked) and branch each to be disclosed or not. What is true of the pass is true of it: the same copy id
- * (`jti`), times, place in the status list and, unless it is on paper, holder key.
- * @param content `issuerUrl` is where `/.well-known/jwt-vc-issuer` names the issuer's keys
- * @throws PassProblem MALFORMED when the holder's key is no public key on P-256
+ * Signs a pass as `<JWT>~<name>~<branch>~`, with the masked name and the branch as selective disclosures. It shares the pass's copy id
+ * (`jti`), times, status index and, except for a paper copy, holder key.
+ * @param content `issuerUrl` is the origin whose `/.well-known/jwt-vc-issuer` lists the issuer's keys
+ * @throws PassProblem MALFORMED if the holder's key is not a P-256 public key
  */
 export async function signTwin(content: PassContent & { issuerUrl: string }, issuer: Signer): Promise<string> {
   const disclosures = [
@@ -33,7 +33,7 @@ export async function signTwin(content: PassContent & { issuerUrl: string }, iss
     status: { status_list: { idx: content.status.index, uri: content.status.uri } },
     ...(content.holder === null ? {} : { cnf: { jwk: jwkOf(pointOf(content.holder)) } }),
     _sd_alg: 'sha-256',
-    // In the order of the digests, so that it does not tell which is which.
+    // Sorted, so that the order does not reveal which digest belongs to which claim.
     _sd: digests.sort(),
   }
   const jwt = await signJws({ alg: 'ES256', typ: 'dc+sd-jwt', kid: issuer.kid }, payload, issuer.privateKey)
@@ -41,16 +41,16 @@ export async function signTwin(content: PassContent & { issuerUrl: string }, iss
 }
 
 export interface TwinRequest {
-  /** The verifier's, from its request. */
+  /** The nonce from the verifier's request. */
   nonce: string
   /** The verifier's client id. */
   audience: string
   at: Date
-  /** Which of `name` and `branch` it is told. */
+  /** The claims to disclose: `name`, `branch`, both or neither. */
   disclose: readonly string[]
 }
 
-/** Shows a twin to a verifier that asked (OpenID4VP): what it may see, and a key-binding JWT over exactly that. */
+/** Builds an OpenID4VP presentation: the selected disclosures and a key-binding JWT that covers exactly those. */
 export async function presentTwin(twin: string, holderKey: CryptoKey, { nonce, audience, at, disclose }: TwinRequest): Promise<string> {
   const [jwt = '', ...disclosures] = twin.split('~').slice(0, -1)
   const shown = disclosures.filter((disclosure) => disclose.includes(claimOf(disclosure)))

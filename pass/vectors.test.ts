@@ -1,6 +1,7 @@
 /**
- * docs/pass/vectors.json is what this code makes and judges today, for implementers elsewhere. Signatures are another each time (ECDSA), so everything
- * but them is compared. After a change: `VECTORS=write npx vitest run --project pure pass/vectors`, and say in the commit why strangers must follow.
+ * Checks that docs/pass/vectors.json, published for other implementers, matches this code. ECDSA signatures are random, so everything else
+ * is compared. After a change, run `VECTORS=write npx vitest run --project pure pass/vectors` and explain in the commit why other
+ * implementations must change.
  */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { decode, Tagged } from 'cborg'
@@ -14,7 +15,7 @@ interface Vector {
   about: string
   text: string
   at: string
-  /** Which of `bundles`. */
+  /** A key of `bundles`. */
   trust: string
   outcome: string
   accepted: boolean
@@ -66,7 +67,7 @@ async function make(): Promise<Vectors> {
   }
 }
 
-/** CBOR with what stands where signatures do taken out, and bytes inside bytes opened. */
+/** Removes the signatures from a CBOR value and decodes nested CBOR byte strings. */
 function withoutSignatures(value: unknown): unknown {
   if (value instanceof Tagged) {
     const [head, , payload] = value.value as Uint8Array[]
@@ -85,13 +86,13 @@ function withoutSignatures(value: unknown): unknown {
 }
 const opened = (bytes: Uint8Array): unknown => withoutSignatures(decode(bytes, { useMaps: true, tags: Tagged.preserve(18) }))
 
-/** A text, readable and without what is different each time; one that cannot be read stands for itself. */
+/** Decodes a vector's text without its signatures. Returns other codes unchanged, and only the length of the truncated one. */
 function readable({ text, about }: Vector): unknown {
   if (!/^YGL[12]:/.test(text)) return text
   return about === 'cut off' ? text.length : opened(fromBase45(text.slice(5)))
 }
 
-test('the vectors of the documentation are those of the code', async () => {
+test('the published vectors match the generated ones', async () => {
   const fresh = await make()
   if (process.env['VECTORS'] === 'write') writeFileSync(file, `${JSON.stringify(fresh, null, 1)}\n`)
   const kept = JSON.parse(readFileSync(file, 'utf8')) as Vectors
@@ -106,7 +107,7 @@ test('the vectors of the documentation are those of the code', async () => {
   expect(comparable(kept)).toEqual(comparable(fresh))
 })
 
-test('every vector gets the verdict it says', async () => {
+test('every published vector gets its expected verdict', async () => {
   const { vectors, bundles } = JSON.parse(readFileSync(file, 'utf8')) as Vectors
   for (const { about, text, trust, at, ...expected } of vectors) {
     const opener = await openTrust(Buffer.from(bundles[trust] ?? '', 'hex'))
@@ -116,7 +117,7 @@ test('every vector gets the verdict it says', async () => {
   }
 })
 
-test('the root of the vectors is the test root, and the private half of no key is in a bundle', async () => {
+test('the example bundle has the test root and contains no private key', async () => {
   const bundle = await openTrust(await trustBytes())
   expect(bundle.roots.map(({ publicKey }) => publicKey)).toEqual([publicOf('root')])
   const bytes = hex(await trustBytes())

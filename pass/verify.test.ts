@@ -1,6 +1,6 @@
 /**
- * Every verdict, and that nothing but what was signed is ever valid. Seen to fail: with the check of the issuer's signature left out; with issuers known by
- * their key alone, another province's list revived a revoked pass.
+ * Tests every verdict, and that only signed content is accepted. These tests fail if the issuer's signature is not checked, or if issuers
+ * are looked up by key alone, which lets another province's list make a revoked pass valid.
  */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
@@ -38,11 +38,11 @@ describe('each outcome', () => {
       expect(en.replaceAll('昭通市流动党员管理工委（测试）', 'The committee')).toMatch(/^[A-Z][^\p{Script=Han}]*$/u)
       expect(zh + en).not.toMatch(/undefined|NaN|Invalid/)
     }
-    // A machine turns nobody away.
+    // The software never denies entry; the host can always admit the person.
     if (!verdict.accepted) expect(verdict.next.zh + verdict.next.en).toMatch(/请进，并记一笔.*let them in and make a note/s)
   })
 
-  test('is reached, each with a sentence of its own', async () => {
+  test('has a scenario and a distinct title', async () => {
     expect([...new Set(all.map(({ outcome }) => outcome))].sort()).toEqual([...outcomes].sort())
     const said = await Promise.all(all.map(async ({ text, trust: bytes, at }) => verify(text, await openTrust(bytes), at)))
     const byTitle = new Map(said.map(({ outcome, title }) => [outcome, title.zh]))
@@ -50,7 +50,7 @@ describe('each outcome', () => {
   })
 })
 
-test('what a good pass says, and how old the list is that was asked', async () => {
+test('a valid pass returns its content and the age of the status list', async () => {
   const verdict = await verify(await present(pass, holder, now), trust, now)
   expect(verdict).toMatchObject({
     outcome: 'VALID',
@@ -67,7 +67,7 @@ test('what a good pass says, and how old the list is that was asked', async () =
   })
 })
 
-test('a stale list says its age, and the refusals their numbers', async () => {
+test('messages include the list age, proof age, clock difference and expiry date', async () => {
   const said = await Promise.all(all.map(async ({ text, trust: bytes, at }) => verify(text, await openTrust(bytes), at)))
   const sentences = said.map(({ sentence }) => sentence.zh).join('\n')
   expect(sentences).toContain('按 5 天前的吊销名单核对')
@@ -76,7 +76,7 @@ test('a stale list says its age, and the refusals their numbers', async () => {
   expect(sentences).toContain('在 2026年11月25日到期')
 })
 
-test('a stale list of issuers alone is said too', async () => {
+test('a stale issuer list gives LIST_OLD even if the status list is current', async () => {
   const root = await signerOf('root')
   const day = 86_400
   const stale = { uri: 'ygl:53:issuers', issuedAt: later(-40 * day), expiresAt: later(-10 * day), issuers: [await issuerEntry('issuer')] }
@@ -87,7 +87,7 @@ test('a stale list of issuers alone is said too', async () => {
   expect(verdict.sentence.zh).toContain('按 40 天前的签发机关名单核对')
 })
 
-test('one bit changed anywhere is never valid', { timeout: 120_000 }, async () => {
+test('a code with one bit flipped in any byte is rejected', { timeout: 120_000 }, async () => {
   const text = await present(pass, holder, now)
   const presentation = fromBase45(text.slice(5))
   const paper = await signPass({ ...content, holder: null }, await signerOf('issuer'))
@@ -106,7 +106,7 @@ test('one bit changed anywhere is never valid', { timeout: 120_000 }, async () =
   expect([...outcomesOfFlips].sort()).toEqual(['ALTERED', 'ISSUER_UNKNOWN', 'PROOF_WRONG'])
 })
 
-test('any text whatever gets a verdict, and none is accepted', { timeout: 60_000 }, async () => {
+test('arbitrary text is rejected without throwing', { timeout: 60_000 }, async () => {
   const texts = fc.oneof(
     fc.string(),
     fc.string({ unit: 'binary' }).map((rest) => `YGL1:${rest}`),
@@ -123,7 +123,7 @@ test('any text whatever gets a verdict, and none is accepted', { timeout: 60_000
 
 const characters = fc.string({ unit: fc.constantFrom(...Array.from('王李张普阿·买提罗白云芬欧阳𠮷')), minLength: 1, maxLength: 12 })
 
-test('whatever was signed is valid where and when it should be, and only there', { timeout: 60_000 }, async () => {
+test('any signed pass is valid until its expiry and expired afterwards', { timeout: 60_000 }, async () => {
   const issuer = await signerOf('issuer')
   await fc.assert(
     fc.asyncProperty(
@@ -160,14 +160,14 @@ test('whatever was signed is valid where and when it should be, and only there',
   )
 })
 
-test('checked again afterwards, with lists newer than the moment: they count, and no clock is blamed', async () => {
+test('with the afterwards option, lists newer than the check time cause no clock error', async () => {
   const before = later(-86_400)
   const shown = await present(pass, holder, before)
   expect((await verify(shown, trust, before)).outcome).toBe('CLOCK')
   expect((await verify(shown, trust, before, { afterwards: true })).outcome).toBe('VALID')
 })
 
-test('a proof is of one pass only', async () => {
+test('a proof made for another pass is rejected', async () => {
   const other = await signPass({ ...content, copyId: '019ac0de-5300-7000-8000-000000000002' }, await signerOf('issuer'))
   const [mine, theirs] = await Promise.all([present(pass, holder, now), present(other, holder, now)])
   const [whole, donor] = [fromBase45(mine.slice(5)), fromBase45(theirs.slice(5))]
@@ -175,13 +175,13 @@ test('a proof is of one pass only', async () => {
   expect((await verify(`YGL2:${toBase45(whole)}`, trust, now)).outcome).toBe('PROOF_WRONG')
 })
 
-test('what a scanner or a clipboard does to the text does not matter', async () => {
+test('surrounding whitespace and lower case do not affect verification', async () => {
   const text = await present(pass, holder, now)
   for (const written of [`${text}\r\n`, ` ${text}`, text.toLowerCase()]) expect((await verify(written, trust, now)).outcome).toBe('VALID')
 })
 
 describe('the trust bundle', () => {
-  test('that was changed is refused as a whole, whatever byte of a list it was', async () => {
+  test('is rejected if a list is altered or the bytes are malformed', async () => {
     const bytes = await trustBytes()
     const list = bytes.length - 40
     for (const at of [list, list - 100]) {
@@ -193,13 +193,13 @@ describe('the trust bundle', () => {
     await expect(openTrust(new Uint8Array())).rejects.toMatchObject({ code: 'MALFORMED' })
   })
 
-  test('counts for nothing with a verifier that trusts another root', async () => {
+  test('gives ISSUER_UNKNOWN if the verifier trusts only a different root', async () => {
     const opened = await openTrust(await trustBytes(), { anchors: [{ publicKey: publicOf('otherRoot'), name: '贵州', areaCode: '52' }] })
     expect(opened.issuers).toEqual([])
     expect((await verify(await present(pass, holder, now), opened, now)).outcome).toBe('ISSUER_UNKNOWN')
   })
 
-  test('of two provinces: the one’s status list says nothing about the other’s passes', async () => {
+  test("does not apply one province's status list to another province's passes", async () => {
     const [root, other] = await Promise.all([signerOf('root'), signerOf('otherRoot')])
     const signed = { issuedAt: later(-60), expiresAt: later(86_400) }
     const bundle = packTrust({
@@ -222,7 +222,7 @@ describe('the trust bundle', () => {
     expect((await verify(await present(theirs, holder, now), opened, now)).outcome).toBe('VALID')
   })
 
-  test('of two provinces: the one neither revives nor ends a pass of the other by naming its issuer', async () => {
+  test("does not let a province change the status of another's pass by listing its issuer", async () => {
     const [root, other] = await Promise.all([signerOf('root'), signerOf('otherRoot')])
     const signed = { issuedAt: later(-7200), expiresAt: later(86_400) }
     const newer = { ...signed, issuedAt: later(-3600) }
@@ -249,7 +249,7 @@ describe('the trust bundle', () => {
     }
   })
 
-  test('a root takes over from another of its area', async () => {
+  test('accepts lists from two roots of one area during key rotation', async () => {
     const [root, next] = await Promise.all([signerOf('root'), signerOf('otherRoot')])
     const signed = { issuedAt: later(-60), expiresAt: later(86_400) }
     const bundle = packTrust({
@@ -260,7 +260,7 @@ describe('the trust bundle', () => {
     expect((await verify(await present(pass, holder, now), await openTrust(bundle), now)).outcome).toBe('VALID')
   })
 
-  test('of two lists of one name the newer counts, in whatever order they come', async () => {
+  test('uses the newer of two lists with the same name, in either order', async () => {
     const root = await signerOf('root')
     const statuses = new Uint8Array(10_000)
     const older = await signStatuses({ uri: 'ygl:53:0', issuedAt: later(-900), expiresAt: later(86_400), statuses }, root)
@@ -281,19 +281,19 @@ describe('the trust bundle', () => {
     }
   })
 
-  test('a list of one kind in the place of the other is refused', async () => {
+  test('is rejected if a status list is supplied as an issuer list', async () => {
     const root = await signerOf('root')
     const list = await signStatuses({ uri: 'ygl:53:0', issuedAt: now, expiresAt: later(60), statuses: new Uint8Array(8) }, root)
     await expect(openTrust(packTrust({ roots, issuers: [list], statuses: [] }))).rejects.toMatchObject({ code: 'MALFORMED' })
   })
 })
 
-test('nothing that must stay secret is in the bytes', async () => {
+test('a pass contains no full name, identity number or phone number', async () => {
   const inBytes = (bytes: Uint8Array) => new TextDecoder('latin1').decode(bytes)
   const needle = (text: string) => inBytes(new TextEncoder().encode(text))
   const everything = [inBytes(pass), inBytes(fromBase45((await present(pass, holder, now)).slice(5)))]
   for (const bytes of everything) {
-    // The search finds what is there.
+    // Positive control: the search finds data that is present.
     expect(bytes).toContain(needle('王*明'))
     expect(bytes).toContain(needle('隔界村党支部'))
     for (const secret of [secrets.name, '小', secrets.identityNumber, secrets.phone]) expect(bytes).not.toContain(needle(secret))

@@ -1,4 +1,4 @@
-/** The verdict on a code, without a network: a pure function of the text, the trust bundle and the time. */
+/** Offline verification of a pass code: a pure function of the text, the trust bundle and the time. */
 import { readCode } from './code.ts'
 import { verifyingKey } from './keys.ts'
 import { type ReadPass, readPass } from './pass.ts'
@@ -9,7 +9,7 @@ import { status } from './statuses.ts'
 import type { Trust } from './trust.ts'
 import { accepting, ageInWords, dayInWords, type Facts, inWords, type Outcome, type Sentence, type Variant } from './words.ts'
 
-/** What a pass says. Only of a pass whose signature is good. */
+/** The content of a pass whose signature is valid. */
 export interface VerifiedPass {
   copyId: string
   /** Masked, for example 王*明. */
@@ -19,40 +19,40 @@ export interface VerifiedPass {
   issuer: string
   issuedAt: Date
   expiresAt: Date
-  /** Made for a phone, or on paper? */
+  /** True if bound to a phone, false for a paper copy. */
   holderBound: boolean
 }
 
 export interface Verdict {
   outcome: Outcome
   accepted: boolean
-  /** A few characters to be read from a distance. */
+  /** A short heading that is readable from a distance. */
   title: Sentence
-  /** What was found. */
+  /** Explanation of the outcome. */
   sentence: Sentence
-  /** What to do now. */
+  /** The recommended next action. */
   next: Sentence
-  /** Null when nobody trusted signed it. */
+  /** Null unless a trusted issuer signed the pass. */
   pass: VerifiedPass | null
-  /** Seconds since the status list that was asked was signed; null when none was. */
+  /** Age in seconds of the status list used; null if there was none. */
   listAge: number | null
 }
 
 /**
- * Seconds by which the clocks of two phones may differ: both set themselves when they have a network, and drift by some seconds a week without.
- * A proof may be from as far in the future.
+ * Allowed clock skew between two phones in seconds, and so how far in the future a proof may be. Phones sync their clocks when online and
+ * drift a few seconds per week offline.
  */
 export const phoneClockSeconds = 30
 
 /**
- * Seconds by which a verifier's clock may be behind the platform's when a pass or list was just signed. A pass lives for months and a list for days:
- * five minutes change nothing there, and a phone that was without a network for a month is no further off.
+ * How far, in seconds, a verifier's clock may lag behind the platform's for a newly signed pass or list. Five minutes is negligible for
+ * passes (valid for months) and lists (days), and covers a month of offline drift.
  */
 export const documentClockSeconds = 300
 
 /**
- * A clock set by hand to another time zone, or to the wrong half of the day or yesterday, is off by whole hours, up to a day. A proof that is as
- * old as that, give or take `phoneClockSeconds`, may be a wrong clock rather than a screenshot; both are refused, in other words.
+ * A clock set to the wrong time zone, half of the day or date is off by whole hours, up to a day. A proof of such an age (±
+ * `phoneClockSeconds`) may indicate a wrong clock rather than a screenshot. Both are rejected, with different messages.
  */
 const hourSeconds = 3600
 const mostHoursOff = 24
@@ -60,7 +60,7 @@ const mostHoursOff = 24
 const seconds = (from: Date, to: Date): number => Math.floor((to.getTime() - from.getTime()) / 1000)
 const nothing: Sentence = { zh: '', en: '' }
 
-/** What was found, and the facts for its sentence. */
+/** The result of a check, with the values for its message. */
 interface Found {
   variant: Variant
   age?: number
@@ -69,15 +69,15 @@ interface Found {
 
 interface VerifyOptions {
   /**
-   * Looked at again later, for example by the platform when a phone that was without a network hands in what it checked: lists newer than `at` are
-   * then no sign of a wrong clock, and what they say counts.
+   * True when re-checking later, as when the platform receives a phone's offline checks. Lists newer than `at` then apply and do not
+   * indicate a wrong clock.
    */
   afterwards?: boolean
 }
 
 /**
- * Checks a scanned text. Never throws: whatever the text is, it answers.
- * @param text as a camera or scanner reads it
+ * Verifies scanned text. Returns a verdict for any input and never throws.
+ * @param text the text from a camera or scanner
  * @param trust see `openTrust`
  * @param at the time by the verifier's clock
  */
@@ -122,7 +122,7 @@ export async function verify(text: string, trust: Trust, at: Date, { afterwards 
   return answer({ variant: paper ? 'VALID_PAPER' : 'VALID' })
 }
 
-/** Is it shown by the phone it was made for? Undefined when nothing is wrong, and for a copy on paper, which has no phone. */
+/** Checks that the bound phone is showing the pass. Returns undefined on success, or for a paper copy shown without a proof. */
 async function judgeHolder({ holder, issuedAt }: ReadPass, pass: Uint8Array, proof: Proof | null, at: Date): Promise<Found | undefined> {
   if (holder === null) return proof === null ? undefined : { variant: 'PROOF_WRONG' }
   if (proof === null) return { variant: 'COPY' }

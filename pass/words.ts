@@ -1,4 +1,4 @@
-/** What a verdict says to the person at the door, and what to do now. Chinese first. A machine checks a pass; it turns nobody away. */
+/** Verdict messages in Chinese and English for the person who checks a pass. The software checks the pass but never denies entry. */
 
 export interface Sentence {
   zh: string
@@ -11,12 +11,15 @@ const days = {
   en: new Intl.DateTimeFormat('en-GB', { timeZone: zone, year: 'numeric', month: 'long', day: 'numeric' }),
 }
 
-/** A moment as the day it is in China. */
+/** Formats a time as its date in Asia/Shanghai. */
 export const dayInWords = (time: Date): Sentence => ({ zh: days.zh.format(time), en: days.en.format(time) })
 
 const [minute, hour, day] = [60, 3600, 86_400]
 
-/** 45 秒, 12 分钟, 5 小时, 3 天: in the largest unit of which there are two, or of which it is exactly one. @param seconds ≥ 0 */
+/**
+ * Formats a duration, such as 45 秒, 12 分钟, 5 小时 or 3 天, in the largest unit that fits at least twice.
+ * @param seconds ≥ 0
+ */
 export function ageInWords(seconds: number): Sentence {
   const whole = Math.max(0, Math.round(seconds))
   if (whole < 2 * minute) return inUnit(whole, '秒', 'second')
@@ -36,7 +39,7 @@ export const join = (...parts: readonly Sentence[]): Sentence => ({
   en: parts.map(({ en }) => en).join(' '),
 })
 
-/** Ends what to do after every refusal. */
+/** Appended to the advice of every rejection. */
 const noMachine: Sentence = {
   zh: '这里只核对证件，不决定人能不能进：您认得本人，或能向其党支部核实的，可以请进，并记一笔。',
   en: 'This only checks a pass; it does not decide about a person. If you know them, or can ask their branch, you may let them in and make a note.',
@@ -52,17 +55,17 @@ const again: Sentence = {
   en: 'Ask the holder to open the pass on their own phone and show it again, here.',
 }
 
-/** Facts that fill the sentences. */
+/** Values to insert into the messages. */
 export interface Facts {
   issuer: string
-  /** When the pass ends, begins, or the issuer was withdrawn: the day that matters. */
+  /** The relevant date: the pass's start or expiry, or the issuer's withdrawal. */
   on: Sentence
   /** How old the proof or the list is, or how far two clocks are apart. */
   age: Sentence
 }
 
 interface Says {
-  /** A few characters to be read from a distance. */
+  /** A short heading that is readable from a distance. */
   title: Sentence
   sentence: (facts: Facts) => Sentence
   next: Sentence
@@ -89,18 +92,28 @@ export const outcomes = [
 ] as const
 
 /**
- * `VALID` shown by the phone it was made for · `VALID_PAPER` a copy without a phone · `LIST_OLD` good as far as an old list knows ·
- * `COPY` made for a phone, shown without one · `PROOF_OLD` a screenshot · `PROOF_WRONG` another phone · `CLOCK` one of two clocks is wrong ·
- * `EXPIRED` · `NOT_YET` · `SUSPENDED` · `REVOKED` · `LIST_MISSING` no list of revocations here · `ISSUER_WITHDRAWN` signed after its key was withdrawn ·
- * `ISSUER_EXPIRED` signed outside the time of its key · `ISSUER_UNKNOWN` nobody trusted certifies the key · `ALTERED` signature and content do not fit ·
- * `OTHER_CODE` no pass at all.
+ * - `VALID`: shown by the bound phone.
+ * - `VALID_PAPER`: a valid paper copy.
+ * - `LIST_OLD`: valid according to an outdated list.
+ * - `COPY`: bound to a phone but shown without a proof.
+ * - `PROOF_OLD`: probably a screenshot.
+ * - `PROOF_WRONG`: shown by another phone.
+ * - `CLOCK`: one of the two clocks is wrong.
+ * - `EXPIRED`, `NOT_YET`: outside the pass's validity period.
+ * - `SUSPENDED`, `REVOKED`: according to the status list.
+ * - `LIST_MISSING`: the verifier has no status list for the pass.
+ * - `ISSUER_WITHDRAWN`: signed after the key was withdrawn.
+ * - `ISSUER_EXPIRED`: signed outside the key's validity period.
+ * - `ISSUER_UNKNOWN`: no trusted root certifies the key.
+ * - `ALTERED`: the signature does not match the content.
+ * - `OTHER_CODE`: not a pass.
  */
 export type Outcome = (typeof outcomes)[number]
 
-/** Those after which somebody is let in without more ado. */
+/** The outcomes for which a pass is accepted. */
 export const accepting: readonly Outcome[] = ['VALID', 'VALID_PAPER', 'LIST_OLD']
 
-/** A verdict that says more than its outcome: which of several reasons it was. */
+/** An outcome, or a more specific cause that has its own message. */
 export type Variant = Outcome | 'LIST_OLD_PAPER' | 'ISSUERS_OLD' | 'ISSUERS_OLD_PAPER' | 'CLOCK_LIST'
 
 const refused = (...parts: Sentence[]): Sentence => join(...parts, noMachine)
@@ -290,6 +303,7 @@ const says: Record<Variant, Says> = {
   },
 }
 
+/** Builds the title, explanation and advice for a verdict. */
 export function inWords(variant: Variant, facts: Facts): { title: Sentence; sentence: Sentence; next: Sentence } {
   const { title, sentence, next } = says[variant]
   return { title, sentence: sentence(facts), next }

@@ -1,6 +1,6 @@
 /**
- * Deadlines against a table that was worked out by hand, day by day, from the State Council's notices of the holidays of 2025 and 2026 (make-up Saturdays and
- * Sundays included), for 昭通, which has no holidays of its own.
+ * Checks deadlines against tables counted day by day from the State Council's holiday notices for 2025 and 2026, including make-up
+ * Saturdays and Sundays. The region is 昭通, which has no local holidays.
  */
 import { describe, expect, test } from 'vitest'
 import { dueAfter, type Entry } from './index.ts'
@@ -9,7 +9,7 @@ import { clocksOf } from './engine/machine.ts'
 
 const at = '530602'
 
-/** From this day, so many working days, standing still from one day to another. */
+/** Start date, number of working days, pauses (from, until) and expected due date. */
 const plain: [since: string, days: number, stops: [string, string][], due: string][] = [
   ['2025-01-22', 5, [], '2025-02-05'],
   ['2025-01-24', 5, [], '2025-02-07'],
@@ -73,7 +73,10 @@ const plain: [since: string, days: number, stops: [string, string][], due: strin
   ['2026-12-01', 5, [['2026-12-02', '2026-12-14']], '2026-12-18'],
 ]
 
-/** 残疾人两项补贴, 15 working days: received, accepted (null: by silence), being visited from and until, given 10 days more. */
+/**
+ * 残疾人两项补贴, with a limit of 15 working days: date received, date accepted (null: automatically), start and end of the home visit,
+ * whether the limit was extended by 10 days, and expected due date.
+ */
 const whole: [received: string, accepted: string | null, from: string, until: string, extended: boolean, due: string][] = [
   ['2025-01-20', '2025-01-24', '2025-02-05', '2025-02-10', false, '2025-02-26'],
   ['2025-01-20', null, '2025-02-05', '2025-02-14', false, '2025-02-26'],
@@ -94,7 +97,7 @@ const whole: [received: string, accepted: string | null, from: string, until: st
 ]
 
 describe('deadlines', () => {
-  test('over the holidays of two years, with stops, are those of the table', () => {
+  test('match the table across two years of holidays, with and without pauses', () => {
     const found = plain.map(([since, n, stops]) => {
       const due = dueAfter(
         since,
@@ -128,7 +131,7 @@ describe('deadlines', () => {
     expect(dueAfter(since, { n, unit: 'workingDays' }, [], at)).toEqual({ day, provisional: false })
   })
 
-  test('of a whole case, with silence, stops and extensions, are those of the table', () => {
+  test('match the table for cases with automatic acceptance, pauses and extensions', () => {
     const subsidy = findProcedure('disability-subsidy')
     if (subsidy === undefined) throw new Error('the definition is gone')
     const found = whole.map(([received, accepted, from, until, extended]) => {
@@ -146,21 +149,21 @@ describe('deadlines', () => {
     expect(plain.length + whole.length).toBe(60)
   })
 
-  test('stand still while something is waited for, and are provisional where holidays are not published', () => {
+  test('are null during a pause, and provisional when holidays are not yet published', () => {
     const days = (n: number) => ({ n, unit: 'workingDays' as const })
     expect(dueAfter('2026-03-02', days(5), [{ from: '2026-03-04', until: null }], at)).toBeNull()
     expect(dueAfter('2034-12-28', days(5), [], at)).toMatchObject({ provisional: true })
-    // 楚雄 rests on 15 and 16 April, which is announced each year anew.
+    // 楚雄 has local holidays on 15 and 16 April, which are announced each year.
     expect(dueAfter('2026-04-14', days(1), [], '532301')).toMatchObject({ day: '2026-04-17', provisional: true })
     expect(dueAfter('2026-01-31', { n: 1, unit: 'months' }, [], at)).toMatchObject({ day: '2026-02-28', provisional: false })
     expect(dueAfter('2026-02-14', { n: 30, unit: 'days' }, [], at)).toMatchObject({ day: '2026-03-16', provisional: false })
-    // An emergency knows no holidays.
+    // Limits in minutes also run on holidays.
     expect(dueAfter('2026-02-17', { n: 30, unit: 'minutes' }, [], at)?.day).toBe('2026-02-17')
     expect(dueAfter('2026-02-17', { n: 4320, unit: 'minutes' }, [], at)?.day).toBe('2026-02-20')
   })
 })
 
-test('half an hour before midnight is over on the next day', () => {
+test('a 30-minute limit that crosses midnight is due on the next day', () => {
   const half = { n: 30, unit: 'minutes' } as const
   const day = (moment: string) => dueAfter(new Date(moment).toISOString(), half, [], '532530')?.day
   expect([day('2026-12-20T23:45:00+08:00'), day('2026-12-20T23:29:00+08:00')]).toEqual(['2026-12-21', '2026-12-20'])

@@ -1,4 +1,6 @@
-/** The second door, for the server: every definition of the house, checked and ready to run. It brings the CEL library, which no phone carries. */
+/**
+ * Server entry point: all procedure and register definitions, compiled. It imports the CEL library, so the phone app must not import it.
+ */
 import { innerRoles, type Role } from '#contract/roles'
 import type { CompiledCondition } from './engine/compiledCondition.ts'
 import { coBuilding } from './community/coBuilding.ts'
@@ -65,7 +67,7 @@ import { serviceComplaint } from './services/serviceComplaint.ts'
 import { appointment } from './stations/appointment.ts'
 import { inspection } from './stations/inspection.ts'
 
-/** As they are written. A version stays here as long as a case runs under it. */
+/** The definitions before compilation. Keep a version here as long as any case uses it. */
 export const written: readonly Procedure[] = [
   disabilitySubsidy,
   seniorCard,
@@ -120,7 +122,10 @@ export const written: readonly Procedure[] = [
   assessmentMending,
 ]
 
-/** Every kind of case. One stands for all service items, and one for all things in life: a single one of them is found by `findProcedure`. */
+/**
+ * Every extranet case kind. One entry represents all service items, and one all life events. Use `findProcedure` to get a specific item or
+ * life event.
+ */
 export const procedures: readonly Procedure<CompiledCondition>[] = [...written, ...kinds].map(compile)
 
 export { addHeldItems, findItem, findLife, holdItems, isPartOfLife, itemsOn, livesOn, versionsOf } from './services/held.ts'
@@ -130,24 +135,24 @@ const compiled = procedures.slice(0, written.length)
 
 const inner: Procedure<CompiledCondition>[] = []
 
-/** Called once, by the intranet. */
+/** Registers the intranet's procedures. The intranet calls this once. */
 export function addProcedures(own: readonly Procedure[]): void {
   inner.push(...own.map(compile))
   compiled.push(...inner)
 }
 
-/** The kinds of case that are worked on in a post: the roles of the intranet have its kinds, and no others. */
+/** Returns the case kinds for a role. Intranet roles get only the intranet's kinds. */
 export const proceduresOf = (role: Role): readonly Procedure<CompiledCondition>[] => (innerRoles.includes(role) ? inner : procedures)
 
-/** The kinds of case of a zone. */
+/** Returns the case kinds of a zone. */
 export const proceduresIn = (zone: 'extranet' | 'intranet'): readonly Procedure<CompiledCondition>[] =>
   zone === 'intranet' ? inner : procedures
 
-/** A running case keeps the version it was opened under. */
+/** Finds a procedure by code. For an existing case, pass the version it was opened with. */
 export const findProcedure = (code: string, version?: number): Procedure<CompiledCondition> | undefined =>
   compiled.find((each) => each.code === code && (version === undefined || each.version === version)) ?? findHeld(code, version)
 
-/** 名册, in the order in which they are offered. */
+/** The registers (名册), in display order. */
 export const registers: readonly Register<CompiledCondition>[] = [
   stations,
   grids,

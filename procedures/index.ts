@@ -1,4 +1,4 @@
-/** The procedures' door for everybody, phones too: what may be done, asked and refused, from definitions whose conditions were checked. */
+/** Entry point of the workflow engine, for the server and all front ends. It works on compiled definitions. */
 export { type CompiledCondition, holds, run } from './engine/compiledCondition.ts'
 export {
   type Due,

@@ -1,4 +1,4 @@
-/** Every definition of the house, and definitions with a mistake each. */
+/** Checks all procedure definitions, and tests the lint, the state machine and form validation. */
 import fc from 'fast-check'
 import { Environment } from '@marcbachmann/cel-js'
 import { addDays } from '#rules'
@@ -31,18 +31,18 @@ import published from './published.json' with { type: 'json' }
 
 const ofBothZones = [...written, ...innerProcedures]
 
-test('no definition of the house has a finding', () => {
+test('all definitions pass the lint', () => {
   expect(ofBothZones.flatMap((each) => lint(each).map((finding) => ({ procedure: each.code, ...finding })))).toEqual([])
   expect(written.length).toBeGreaterThan(1)
 })
 
-test('every number that people are asked for has bounds', () => {
+test('every number field that users fill in has a range', () => {
   const forms = [...procedures.flatMap((each) => Object.values(each.forms)), ...registers.map(({ fields }) => fields)]
   const numbers = forms.flatMap(Object.values<Field<unknown>>).filter((field) => field.type === 'number' && !isKnown(field))
   expect(numbers.filter(({ between, from }) => (between ?? from) === undefined).map(({ words }) => words.en)).toEqual([])
 })
 
-/** What cases and entries may stand on: names of states, steps, questions and their choices, in one line. */
+/** Lists the names that stored cases and register entries depend on (states, steps, fields and options), separated by spaces. */
 const footing = ({ forms, states = {}, steps = {} }: Pick<Procedure, 'forms'> & Partial<Procedure>): string =>
   [
     ...Object.keys(states),
@@ -55,8 +55,8 @@ const footing = ({ forms, states = {}, steps = {} }: Pick<Procedure, 'forms'> & 
     ),
   ].join(' ')
 
-// A case keeps its version for years: what it may stand on is only ever added to. Seen to fail: with a state taken away.
-test('nothing that was published of a definition is taken away', async () => {
+// A case keeps its version for years, so names may only be added. Removing a state makes this test fail.
+test('no published state, step, field or option is removed', async () => {
   const now: Record<string, string> = Object.fromEntries([
     ...ofBothZones.map((each) => [`${each.code} ${each.version}`, footing(each)]),
     ...registers.map((each) => [each.code, footing({ forms: { entry: each.fields as unknown as Form } })]),
@@ -65,11 +65,11 @@ test('nothing that was published of a definition is taken away', async () => {
     words.split(' ').flatMap((word) => (now[name]?.split(' ').includes(word) === true ? [] : [`${name}: ${word}`])),
   )
   expect(gone, 'put it back, or write a new version beside this one').toEqual([])
-  // What was added is written down by running this with `-u`.
+  // Run this test with `-u` to record added names.
   await expect(`${JSON.stringify(now, null, 2)}\n`).toMatchFileSnapshot('./published.json')
 })
 
-test('what a definition expects of another kind of case is there', () => {
+test('every referenced field or step of a linked procedure exists', () => {
   const missing = written.flatMap(({ code, forms, steps }) => {
     const fields = Object.assign({}, ...Object.values(forms)) as Form
     const other = (reference: string) => {
@@ -92,7 +92,7 @@ test('what a definition expects of another kind of case is there', () => {
   expect(missing).toEqual([])
 })
 
-test('what a step moves is a step of the machine in the case that was chosen', () => {
+test('every "moves" reference names a machine step of the linked procedure', () => {
   const moving = procedures.flatMap(({ forms, steps }) =>
     Object.values(steps).flatMap(({ moves }) => {
       const [field = '', step = ''] = moves?.split('.') ?? []
@@ -106,7 +106,7 @@ test('what a step moves is a step of the machine in the case that was chosen', (
   expect(moving.length).toBeGreaterThan(0)
 })
 
-test('whoever is written down in a register answers a question of it', () => {
+test('every "signs" reference names a text field of the register', () => {
   const signing = written.flatMap(({ forms, steps }) =>
     Object.values(steps).flatMap(({ signs }) => {
       const { field, name } = partsOf(signs ?? '')
@@ -118,9 +118,9 @@ test('whoever is written down in a register answers a question of it', () => {
   expect(signing).toEqual(['text'])
 })
 
-describe('a definition with a mistake', () => {
+describe('the lint', () => {
   const [subsidy] = written
-  /** A copy with one thing changed. */
+  /** Lints a modified copy of the subsidy definition. */
   const broken = (
     change: (copy: {
       states: Record<string, object>
@@ -134,26 +134,21 @@ describe('a definition with a mistake', () => {
   }
 
   test.each([
+    ['an unreachable state', { states: { LOST: { words: { zh: '丢', en: 'Lost' }, within: 'SVC-SUBSIDY.pay' } } }, 'unreachable', 'LOST'],
     [
-      'a state that nothing leads to',
-      { states: { LOST: { words: { zh: '丢', en: 'Lost' }, within: 'SVC-SUBSIDY.pay' } } },
-      'unreachable',
-      'LOST',
-    ],
-    [
-      'a clock that nobody can end',
+      'a pause without a time limit',
       { states: { VISIT: { words: { zh: '', en: '' }, stops: { zh: '', en: '' } } } },
       'clock-without-end',
       'VISIT',
     ],
     [
-      'a machine that cannot do what it is told',
+      'a timeout step that the machine cannot take',
       { states: { RECEIVED: { words: { zh: '', en: '' }, within: 'SVC-SUBSIDY.pay', otherwise: 'pay' } } },
       'clock-without-hand',
       'RECEIVED',
     ],
     [
-      'a time that the rules do not state',
+      'an unknown time limit',
       { states: { RECEIVED: { words: { zh: '', en: '' }, within: 'SVC-SUBSIDY.never', otherwise: 'silence' } } },
       'unknown-rule',
       'RECEIVED',
@@ -165,13 +160,13 @@ describe('a definition with a mistake', () => {
       'accept',
     ],
     [
-      'a step to nowhere',
+      'an unknown target state',
       { steps: { pay: { words: { zh: '', en: '' }, from: 'GRANTED', by: 'finance', to: 'HEAVEN' } } },
       'unknown-name',
       'pay',
     ],
     [
-      'a choice that may find no way',
+      'conditional targets without a default',
       { steps: { pay: { words: { zh: '', en: '' }, from: 'GRANTED', by: 'finance', to: [{ when: 'answers.fits', to: 'PAID' }] } } },
       'open-choice',
       'pay',
@@ -183,30 +178,30 @@ describe('a definition with a mistake', () => {
       'apply.account',
     ],
     [
-      'a step that follows from a case nobody has chosen',
+      'a "follows" reference without a linked case',
       { steps: { accept: { words: { zh: '', en: '' }, from: 'RECEIVED', by: 'town', to: 'ACCEPTED', follows: 'person.end' } } },
       'unknown-name',
       'accept',
     ],
     [
-      'a question to people that another case answers',
+      'a "from" field in a form that users fill in',
       { forms: { apply: { account: { words: { zh: '', en: '' }, type: 'account', from: 'person.account' } } } },
       'nobody',
       'apply.account',
     ],
     [
-      'a paper that tells what nobody is asked',
+      'an unknown field in a document template',
       { states: { PAID: { words: { zh: '', en: '' }, end: 'done', reads: ['{person}：{monthly|yearly}'] } } },
       'unknown-name',
       'PAID',
     ],
     [
-      'a text that must not have passed',
+      'a date constraint on a text field',
       { forms: { fault: { what: { words: { zh: '', en: '' }, type: 'text', notBefore: 'today' } } } },
       'no-day',
       'fault.what',
     ],
-  ] as const)('%s is found', (_name, changes, rule, at) => {
+  ] as const)('reports %s', (_name, changes, rule, at) => {
     const found = broken((copy) => {
       for (const [table, rows] of Object.entries(changes)) Object.assign(copy[table as 'states'], rows)
     })
@@ -220,7 +215,7 @@ describe('a definition with a mistake', () => {
     ['answers.kinds.exists(a, answers.kinds.exists(b, a == b))', 'exists'],
     ['answers.account == "1"', 'account'],
     ['answers.grade', 'yes or no'],
-  ])('in a condition, %s, is shown at its place', (condition, says) => {
+  ])('marks the position of the error in the condition %s', (condition, says) => {
     const found = broken((copy) => Object.assign(copy.steps['accept'] ?? {}, { when: condition }))
     const [first] = found.filter(({ rule }) => rule === 'condition')
     expect(first?.says.toLowerCase()).toContain(says)
@@ -228,7 +223,7 @@ describe('a definition with a mistake', () => {
   })
 })
 
-/** Any answer of a field's type. */
+/** Generates a random answer of the field's type. */
 function anyAnswer({ type, options = {} }: Field<unknown>): fc.Arbitrary<unknown> {
   if (type === 'number') return fc.integer({ min: 0, max: 120 })
   if (type === 'money') return fc.integer({ min: 0, max: 100_000 })
@@ -251,14 +246,14 @@ function anyAnswer({ type, options = {} }: Field<unknown>): fc.Arbitrary<unknown
 }
 const answersTo = (form: Form<unknown>, requiredKeys = Object.keys(form)): fc.Arbitrary<Record<string, unknown>> =>
   fc.record(Object.fromEntries(Object.entries(form).map(([key, field]) => [key, anyAnswer(field)])), { requiredKeys })
-/** As people answer: what is optional is left out now and then. */
+/** Generates answers that sometimes omit optional fields. */
 const someAnswersTo = (form: Form<unknown>) =>
   answersTo(
     form,
     Object.keys(form).filter((key) => form[key]?.optional !== true || (form[key].brought === true && form[key].type === 'day')),
   )
 
-test('the tree that phones run says what the CEL library says', () => {
+test('compiled conditions give the same results as the CEL library', () => {
   let compared = 0
   for (const { forms, steps } of ofBothZones) {
     const all: Form = Object.assign({}, ...Object.values(forms)) as Form
@@ -287,8 +282,8 @@ test('the tree that phones run says what the CEL library says', () => {
 })
 
 /**
- * A life in which some sides have fallen silent for good. Whoever is waited for acts, or lets the time pass; then the machine acts, or whoever stands one
- * level above has the task, and acts.
+ * Simulates a case in which the `silent` sides never respond. An awaited side either acts or misses its deadline. After a missed deadline,
+ * the machine or the side's superior acts.
  */
 function live(
   procedure: Procedure<unknown>,
@@ -300,7 +295,7 @@ function live(
   const { opens } = defined
   const at = '530602'
   let today = '2026-03-02'
-  /** With what the module of a procedure would bring. */
+  /** Generates a form's answers, including those that the owning module would supply. */
   const said = (name = ''): Answers => {
     const [form, all] = [defined.forms[name] ?? {}, answer(name)]
     return { ...filled(form, all, today), ...Object.fromEntries(Object.entries(all).filter(([key]) => form[key]?.brought)) }
@@ -319,7 +314,7 @@ function live(
       life = after(defined, life, { step: own, side: machineSide(defined, own), who: '', on: today }, said(defined.steps[own]?.form))
       continue
     }
-    // What was chosen may change, be called off or be over at any time.
+    // A linked case may change, be cancelled or end at any time.
     const following = Object.entries(defined.steps).filter(
       ([, { follows, from }]) => follows !== undefined && list(from).includes(stateOf(life)),
     )
@@ -330,7 +325,7 @@ function live(
     }
     const due = dueHere(defined, life)
     const isLate = due === null || due.day < today
-    // Now and then somebody does what nobody waits for, more often where nothing else is to be done.
+    // Sometimes take an optional step, more often when no side is awaited.
     const quiet =
       choose(waitsFor(defined, life).size === 0 ? 2 : 12) === 0
         ? Object.entries(defined.steps).filter(([, { anytime }]) => anytime === true)
@@ -339,12 +334,12 @@ function live(
       list(by)
         .map((side): Act => ({ step, side, who: defined.steps[step]?.onlyWhoOpened ? 'applicant' : 'd', on: today }))
         .filter((act) => refusalOf(defined, life, act) === undefined)
-        // Whoever only adds something stops some time.
+        // Take a step that keeps the state at most five times.
         .filter(() => defined.steps[step]?.to !== 'same' || life.entries.filter((entry) => entry.step === step).length < 5),
     )
     const able = [...waitsFor(defined, life)].flatMap(([side, steps]) =>
       steps.flatMap((step): Act[] => {
-        // One level above stands somebody else, who has done nothing here.
+        // An overdue task goes to a new person at the next level, who has taken no earlier step.
         const who = defined.sides[side] === 'applicant' ? ['applicant'] : isLate ? [`above ${side} ${life.entries.length}`] : people
         if (silent.has(side) && (!isLate || defined.sides[side] === 'applicant')) return []
         return who.map((one) => ({ step, side, who: one, on: today })).filter((act) => refusalOf(defined, life, act) === undefined)
@@ -360,7 +355,10 @@ function live(
   return life
 }
 
-/** These take answers that no life here gives: somebody under 60, a payment that stops. Or few come so far. They have stories of their own. */
+/**
+ * End states that the simulation rarely or never reaches, for example because they need an applicant under 60 or a stopped payment. They
+ * have separate tests.
+ */
 const rare = new Set([
   'disability-subsidy STOPPED',
   'senior-card REFUSED',
@@ -371,9 +369,9 @@ const rare = new Set([
   ...['ARCHIVED', 'REFUSED', 'DISQUALIFIED'].map((end) => `admission ${end}`),
 ])
 
-test('each of ten thousand lives ends, whoever falls silent', () => {
-  // What is only kept stands as long as somebody likes.
-  // Between them these three have all that an item can have. One thing in life ends when its items do.
+test('10,000 simulated cases all end, even when some sides never respond', () => {
+  // Record-only procedures are skipped, because their cases may stay open forever.
+  // These three items together cover all features of service items. A life event ends when its items end.
   const items = ['old-age-allowance', 'residence-proof', 'food-stall-filing'].map((code) => `service.${code}`)
   const handled = [
     ...procedures.slice(0, written.length),
@@ -397,13 +395,13 @@ test('each of ten thousand lives ends, whoever falls silent', () => {
     })
     const numRuns = Math.ceil(10_000 / handled.length)
     fc.assert(ends, { numRuns })
-    // One life in a hundred comes to some ends, so that chance alone may miss them. More lives tell chance from an end that nothing leads to.
+    // Only 1% of runs reach some end states. Run more to distinguish bad luck from an unreachable state.
     if (unreached.size > 0) fc.assert(ends, { numRuns: numRuns * 10 })
-    expect([...unreached], `an end of ${code} that no life comes to`).toEqual([])
+    expect([...unreached], `end states of ${code} that no simulation reached`).toEqual([])
   }
 }, 120_000)
 
-test('those who are called speak once each in every state, and who was not chosen is not waited for', () => {
+test('joint handling waits for each selected side once per state, and not for unselected sides', () => {
   const words = { zh: '', en: '' }
   const both = { words, by: ['one', 'other'], each: true } as const
   const joint = compile({
@@ -427,11 +425,11 @@ test('those who are called speak once each in every state, and who was not chose
   const alone = by(begun({ one: place }), ['arrive', 'one'])
   expect([stateOf(alone), [...waitsFor(joint, alone).keys()]]).toEqual(['THERE', ['one']])
   const there = by(begun({ one: place, other: place }), ['arrive', 'one'], ['arrive', 'other'])
-  expect([...waitsFor(joint, there).keys()], 'also whoever arrived last').toEqual(['one', 'other'])
+  expect([...waitsFor(joint, there).keys()], 'includes the side that arrived last').toEqual(['one', 'other'])
   expect(stateOf(by(there, ['finish', 'other'], ['finish', 'one']))).toBe('OVER')
 })
 
-test('whoever cannot go is waited for no more, and the others go on', () => {
+test('when a unit declines, the case continues with the remaining units', () => {
   const event = findProcedure('event')
   if (event === undefined) throw new Error('no event')
   const place = { entryId: '', name: '', organisationId: '' }
@@ -454,7 +452,7 @@ test('whoever cannot go is waited for no more, and the others go on', () => {
   expect(stands(again), 'called again').toEqual(['CALLED', 'unit', 'second'])
 })
 
-test('what must be told for a while is told so long, whatever day was written', () => {
+test("a disclosure's end date is kept between the minimum and maximum period", () => {
   const disclosure = findProcedure('disclosure')
   if (disclosure === undefined) throw new Error('no disclosure')
   const due = (until: string) =>
@@ -471,7 +469,7 @@ describe('a form', () => {
   const person = { name: '李阿香', identityNumber: '530000190001010010', phone: '' }
   const right = { person, kinds: ['LIVING'], grade: '3', lowIncome: true, account: '6230000000000001' }
 
-  test('is right, or says at which question it is not', () => {
+  test('accepts valid answers and names the field of an invalid answer', () => {
     expect(findViolation(apply, right)).toBeUndefined()
     expect(findViolation(apply, { ...right, kinds: ['CARE'] })).toMatchObject({
       key: 'grade',
@@ -483,13 +481,13 @@ describe('a form', () => {
     expect(findViolation(apply, { ...right, account: 6230 })?.key).toBe('account')
   })
 
-  test('takes an article only where one is asked for', () => {
+  test('accepts more than 2,000 characters only in a long text field', () => {
     const [words, text] = [{ zh: '正文', en: 'Text' }, '路灯亮了。'.repeat(600)]
     expect(findViolation({ text: { words, type: 'text', long: true } }, { text })).toBeUndefined()
     expect(findViolation({ text: { words, type: 'text' } }, { text })?.sentence.zh).toBe('最多2000个字')
   })
 
-  test('keeps no answer to what was not asked, and knows the age without asking', () => {
+  test('drops answers to hidden fields and derives the age', () => {
     expect(filled(apply, { ...right, kinds: ['CARE'], grade: '1' }, '2026-03-10')).not.toHaveProperty('lowIncome')
     const card = compile(written[1] as Procedure).forms['apply'] ?? {}
     expect(filled(card, { person, age: 3 }, '2026-03-10')).toMatchObject({ age: 126 })

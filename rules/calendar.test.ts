@@ -1,4 +1,4 @@
-/** Given a county and its town, when the days are looked at, then each says what it is to the people there. */
+/** Tests working days, holidays, lunar dates and market days by county. */
 import { SolarDay } from 'tyme4ts'
 import { describe, expect, test } from 'vitest'
 import { addWorkingDays, calendarOf } from './calendar.ts'
@@ -8,14 +8,13 @@ import { addDays } from './dates.ts'
 const nowhere = { county: '110101', market: null }
 const jinping = { county: '532530', market: null }
 
-/** The day in this place. */
 function dayOf(day: string, place = nowhere) {
   const [found] = calendarOf(day, day, place)
   if (found === undefined) throw new Error(day)
   return found
 }
 
-test('working days are counted past the days of the law in a year without a notice, and past those of an autonomous area', () => {
+test('working days skip statutory holidays in an unpublished year, and local holidays of an autonomous area', () => {
   // 1 January 2097 is a Tuesday.
   expect(addWorkingDays('2096-12-31', 1, nowhere.county)).toBe('2097-01-02')
   expect([nowhere.county, '532301'].map((county) => addWorkingDays('2026-04-14', 1, county))).toEqual(['2026-04-15', '2026-04-17'])
@@ -39,13 +38,13 @@ describe('a published year', () => {
   })
 })
 
-test('the months of 2027 have the working days counted from its notice', () => {
+test('working days per month of 2027 match the published notice', () => {
   const working = calendarOf('2027-01-01', '2027-12-31', nowhere).filter(({ work }) => work === 'WORKDAY' || work === 'MAKE_UP')
   const months = Object.values(Object.groupBy(working, ({ day }) => day.slice(0, 7)))
   expect(months.map((days) => days?.length)).toEqual([21, 15, 23, 21, 19, 21, 22, 22, 22, 17, 22, 23])
 })
 
-test('a year without a notice has the days of the law, and says that they are provisional', () => {
+test('a year without a notice uses the statutory holidays and marks them provisional', () => {
   const holidays = calendarOf('2028-01-01', '2028-12-31', nowhere).filter(({ work }) => work === 'HOLIDAY')
   expect(holidays.map(({ day, holidays: [first] }) => `${day} ${first?.name.zh}`)).toEqual([
     '2028-01-01 元旦',
@@ -65,7 +64,7 @@ test('a year without a notice has the days of the law, and says that they are pr
 })
 
 describe('an autonomous area', () => {
-  test('keeps its own holidays, with the document they come from', () => {
+  test('has its own holidays, each with its source document', () => {
     const [torch] = dayOf('2024-07-29', jinping).holidays
     expect(torch).toEqual({
       name: { zh: '火把节', en: 'Torch Festival' },
@@ -76,7 +75,7 @@ describe('an autonomous area', () => {
     expect(dayOf('2024-07-29').holidays).toEqual([])
   })
 
-  test('moves them by its own notice; without one the lunar day stands and is provisional', () => {
+  test('uses an announced date if there is one, otherwise the lunar date as provisional', () => {
     expect(dayOf('2023-08-11', jinping).holidays[0]?.name.zh).toBe('火把节')
     expect(dayOf('2023-08-10', jinping).holidays).toEqual([])
     expect(dayOf('2026-08-06', jinping)).toMatchObject({
@@ -87,7 +86,7 @@ describe('an autonomous area', () => {
   })
 })
 
-test('lunar dates and branches agree with another calendar for every day of 2020 to 2045', () => {
+test('lunar dates and earthly branches match a reference library for every day from 2020 to 2045', () => {
   const wrong: string[] = []
   for (let day = '2020-01-01'; day < '2046-01-01'; day = addDays(day, 1)) {
     const [year, month, date] = day.split('-').map(Number)

@@ -1,6 +1,6 @@
 /**
- * What each day is to a branch: workday, weekend or holiday, the lunar date, the local holidays of an autonomous area, the market of the
- * town. Published years follow the State Council's notice; for others the days of the law stand, and are called provisional.
+ * The calendar of a county: working days, holidays, lunar dates, local holidays of autonomous areas, and market days. Published years
+ * follow the State Council's notice. Other years use the statutory holidays and are marked provisional.
  */
 import calendar from 'chinese-days'
 import data from './calendarDays.json' with { type: 'json' }
@@ -16,33 +16,36 @@ export interface CalendarDay {
   weekday: number
   /** 十月十七 */
   lunar: LocalizedText
-  /** Of the lunar month; 1 on its first day. */
+  /** Day of the lunar month, from 1. */
   lunarDay: number
   /** `MAKE_UP` is a Saturday or Sunday on which people work. */
   work: 'WORKDAY' | 'WEEKEND' | 'HOLIDAY' | 'MAKE_UP'
   /** 国庆节, 火把节 … with the source; empty on other days. */
   holidays: readonly Holiday[]
   market: boolean
-  /** Computed, because nobody has published it yet. */
+  /** The holidays are computed, because no official dates are published yet. */
   provisional: boolean
 }
 
 export interface Holiday {
   name: LocalizedText
-  /** A document; local ones name the autonomous area too. */
+  /** The source document. For a local holiday it also names the autonomous area. */
   source: LocalizedText
   reach: 'NATIONAL' | 'LOCAL'
   provisional: boolean
 }
 
-/** Where the days are looked at. */
+/** The location that determines local holidays and market days. */
 export interface CalendarPlace {
-  /** Six digits of the county; its first four name the prefecture. */
+  /** Six-digit county code. The first four digits identify the prefecture. */
   county: string
   market: Market | null
 }
 
-/** The days from the first to the last, both included. @throws RangeError on what is no day */
+/**
+ * Lists the calendar days from `from` to `until`, inclusive.
+ * @throws RangeError for an invalid date
+ */
 export function calendarOf(from: string, until: string, { county, market }: CalendarPlace): CalendarDay[] {
   dropStaleCaches()
   const local = localHolidays(county, from, until)
@@ -55,7 +58,10 @@ export function calendarOf(from: string, until: string, { county, market }: Cale
 type WorkDay = { working: boolean; provisional: boolean }
 const years = new Map<string, ReadonlyMap<string, WorkDay>>()
 
-/** Do the offices of a county work on this day? Not on its own holidays either. Each of its years is looked up once. @param county six digits */
+/**
+ * Returns whether a county's offices work on a day. Local holidays are days off. Cached per county and year.
+ * @param county six digits
+ */
 export function workDay(day: string, county: string): WorkDay {
   const change = changeOn(day, county)
   if (change !== undefined) return { working: change.works, provisional: false }
@@ -78,14 +84,14 @@ export function workDay(day: string, county: string): WorkDay {
 
 export const worksOn = (day: string, county: string): boolean => workDay(day, county).working
 
-/** The `n`th working day of a county after this one; the day after the event is the first. */
+/** Returns the county's `n`th working day after `day`, which itself does not count. */
 export function addWorkingDays(day: string, n: number, county: string): string {
   let current = day
   for (let left = n; left > 0; left -= Number(worksOn(current, county))) current = addDays(current, 1)
   return current
 }
 
-/** What was laid down late takes the place of all else that is known of a day. */
+/** Applies a change announced after the year was published. It overrides the day's holidays and working status. */
 function changed(known: CalendarDay, county: string): CalendarDay {
   const change = changeOn(known.day, county)
   if (change === undefined) return known
@@ -107,7 +113,7 @@ function dropStaleCaches(): void {
   for (const cache of [years, nationalDays, published]) cache.clear()
 }
 
-/** All that working days follow from: while this is the same, so is every due day. */
+/** Returns all data that working days depend on. Due dates need recalculating only when this value changes. */
 export function calendarEdition(): unknown {
   dropStaleCaches()
   if (notices === undefined) {
@@ -129,7 +135,7 @@ function dayAt(day: string, local: readonly Holiday[], market: Market | null): C
   }
 }
 
-/** What is the same in all counties is looked up once for all of them. */
+/** Cache of national day data, shared by all counties. */
 const nationalDays = new Map<string, Omit<CalendarDay, 'market'>>()
 
 function nationalDay(day: string): Omit<CalendarDay, 'market'> {
@@ -152,7 +158,7 @@ function nationalDay(day: string): Omit<CalendarDay, 'market'> {
   }
 }
 
-/** Looked up once a year: the library counts a whole year each time. */
+/** Cache by year, because the library scans the whole year on each call. */
 const published = new Map<string, boolean>()
 
 function isKnown(year: string): boolean {
@@ -174,7 +180,7 @@ function publishedHoliday(day: string): Holiday | undefined {
 
 type Entry = (typeof data.areas)[number]['days'][number] | (typeof data.national.days)[number]
 
-/** The first day of a holiday in this solar year; undefined when only the announced years are known. */
+/** Returns a holiday's first day in a Gregorian year, or undefined if it is neither announced nor computable. */
 function firstDay(entry: Entry, year: string): string | undefined {
   const announced = 'announced' in entry ? entry.announced?.find((day) => day.startsWith(year)) : undefined
   if (announced !== undefined) return announced
@@ -189,7 +195,7 @@ const isAnnounced = (entry: Entry, day: string) => 'announced' in entry && (entr
 
 const lawful = new Map<string, Map<string, LocalizedText>>()
 
-/** A day of the law in a year without a notice. */
+/** Returns the statutory holiday on a day, for years without a notice. */
 function lawfulHoliday(day: string): Holiday | undefined {
   const year = day.slice(0, 4)
   const known = lawful.get(year) ?? lawfulDays(year)
@@ -200,7 +206,7 @@ function lawfulHoliday(day: string): Holiday | undefined {
   return { name, source, reach: 'NATIONAL', provisional: true }
 }
 
-/** The statutory holidays of a year, by day. */
+/** Returns the statutory holidays of a year, by day. */
 export function lawfulDays(year: string): Map<string, LocalizedText> {
   const days = new Map<string, LocalizedText>()
   for (const entry of data.national.days) {
@@ -211,7 +217,7 @@ export function lawfulDays(year: string): Map<string, LocalizedText> {
   return days
 }
 
-/** Holidays of the autonomous area this county belongs to, by day. Dates the area has announced win over computed ones. */
+/** Returns the holidays of the county's autonomous area, by day. Announced dates override computed dates. */
 function localHolidays(county: string, from: string, until: string): Map<string, Holiday[]> {
   const found = new Map<string, Holiday[]>()
   for (const area of data.areas.filter(({ code }) => county.startsWith(code))) {
@@ -234,7 +240,7 @@ function localHolidays(county: string, from: string, until: string): Map<string,
   return found
 }
 
-/** 春节: the day of the first lunar month's first day in a year of the Gregorian calendar; it falls between 21 January and 21 February. */
+/** Returns the date of 春节 (lunar New Year) in a Gregorian year. It falls between 21 January and 21 February. */
 export function springFestival(year: number): string {
   for (let day = `${year}-01-20`; day <= `${year}-02-22`; day = addDays(day, 1)) {
     const { lunarMon, lunarDay, isLeap } = calendar.getLunarDate(day)

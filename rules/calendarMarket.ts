@@ -1,10 +1,10 @@
-/** Market days 街天: how a town counts them. Days of the ten-day week of the moon or the month, days of the twelve branches, or every so many days. */
+/** Market days 街天. A town schedules them by the last digit of the lunar or Gregorian date, by earthly branch, or at a fixed interval. */
 import calendar from 'chinese-days'
 import { daysFrom } from './dates.ts'
 import type { LocalizedText } from './rule.ts'
 
 export type Market =
-  /** 每旬逢三、逢八: the number of the day ends in one of these, 0 for the tenth. */
+  /** 每旬逢三、逢八: the day of the month ends in one of these digits. */
   | { by: 'LUNAR_TEN' | 'SOLAR_TEN'; ends: readonly number[] }
   /** 属鼠、属马日: 0 子 (rat) … 11 亥 (pig). */
   | { by: 'BRANCH'; branches: readonly number[] }
@@ -29,13 +29,13 @@ export function isMarketDay(day: string, market: Market): boolean {
   }
 }
 
-/** The earthly branch of a day, 0 子 … 11 亥. The count of sixty has run without a break; 1 January 2000 was 戊午. */
+/** Returns a day's earthly branch, 0 子 … 11 亥. The 60-day cycle is continuous, and 1 January 2000 was 戊午. */
 function branchOf(day: string): number {
   const passed = daysFrom('2000-01-01', day) - 1
   return (((branches.indexOf('午') + passed) % 12) + 12) % 12
 }
 
-/** 农历逢三、逢八赶街. */
+/** Describes a market schedule: 农历每旬逢三、逢八赶街. */
 export function marketInWords(market: Market): LocalizedText {
   switch (market.by) {
     case 'LUNAR_TEN':

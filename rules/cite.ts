@@ -1,10 +1,10 @@
-/** How a rule is cited: the document, and the article only where it has been verified. */
+/** Formats rule citations: the document, and the article only if it has been verified. */
 import { nationalDefault, findRule, type Rule, rule, type CitedVerdict, ruled, type LocalizedText, type RuleContext } from './rule.ts'
 import { titles } from './titles.ts'
 
 const digits = ['零', '一', '二', '三', '四', '五', '六', '七', '八', '九']
 
-/** 11 → 十一. From 0 to 999. */
+/** Converts 0 to 999 into Chinese numerals: 11 → 十一. */
 export function inChinese(n: number): string {
   const ones = n % 10 === 0 && n > 0 ? '' : (digits[n % 10] ?? '')
   if (n < 10) return ones
@@ -15,7 +15,7 @@ export function inChinese(n: number): string {
   return `${digits[Math.trunc(n / 100)]}百${tail}`
 }
 
-/** Where in the document: 第十一条 / Art. 11, 第二章 / ch. 2; empty when it is not verified or not understood. */
+/** Formats the article or chapter: 第十一条 / Art. 11, 第二章 / ch. 2. Empty if it is unverified or in an unknown format. */
 function place({ article, confidence }: Rule): LocalizedText {
   if (article === null || confidence === 'knowledge') return { zh: '', en: '' }
   const chapter = /^ch\.(\d+)$/.exec(article)?.[1]
@@ -29,7 +29,7 @@ function place({ article, confidence }: Rule): LocalizedText {
   return { zh: numbers.map((n) => `第${inChinese(Number(n))}条`).join('、'), en: ` Art. ${numbers.join(', ')}` }
 }
 
-/** Documents carry a year or a number in brackets, or are called 法, 章程 or 条例; anything else is a description and gets no 《》. */
+/** Puts a document title in 《》. A title ends in a bracketed year or number, or in 法, 章程 or 条例. Other sources are descriptions. */
 function title(source: string): string {
   if (source === 'product') return '本平台规则'
   const dated = /^(.+?)\([^()]*\d{3,}[^()]*\)$/.exec(source)?.[1]
@@ -37,10 +37,13 @@ function title(source: string): string {
   return /(法|章程|条例)$/.test(source) ? `《${source}》` : source
 }
 
-/** What a county has laid down keeps its Chinese title. */
+/** A document without a translation, such as a county's, keeps its Chinese title. */
 const inEnglish = (source: string): string => titles[title(source).replaceAll(/^《|》$/g, '')] ?? title(source)
 
-/** 《中国共产党支部工作条例（试行）》第十一条, in both languages. @param when the day and place it is judged for; without, the general document */
+/**
+ * Cites a rule in both languages: 《中国共产党支部工作条例（试行）》第十一条.
+ * @param when the date and area; without it, local overrides are ignored
+ */
 export const cite = (id: string, when: RuleContext = nationalDefault): LocalizedText => citationIn(rule(id, when))
 
 let citingProvince: string | undefined
@@ -50,7 +53,7 @@ export function setCitingProvince(code: string | undefined): void {
   citingProvince = code
 }
 
-/** The document a wording stands in. */
+/** Cites the source of one version of a rule. */
 export function citationIn(read: Rule): LocalizedText {
   const citation = documentOf(read)
   const isForeign = read.scope === 'provincial' && citingProvince !== undefined && (read.province ?? citingProvince) !== citingProvince
@@ -73,15 +76,15 @@ function documentOf(read: Rule): LocalizedText {
   return citation
 }
 
-/** A rule is cited thousands of times and is always the same. */
+/** Cache: the same rule is cited thousands of times. */
 const cited = new WeakMap<Rule, LocalizedText>()
 
-/** The citation in Chinese, as the contract shows it. */
+/** Returns the Chinese citation, as used in API responses. */
 export const citationOf = (id: string, when: RuleContext = nationalDefault): string => cite(id, when).zh
 
 const ended = (sentence: string, stop: string) => (/[。！？.!?]$/.test(sentence) ? sentence : `${sentence}${stop}`)
 
-/** A verdict that ends with its source. */
+/** Builds a verdict whose message ends with the rule's citation. */
 export function said(id: string, when: RuleContext, { zh, en }: LocalizedText): CitedVerdict {
   const source = cite(id, when)
   return ruled(id, when, { zh: `${ended(zh, '。')}${source.zh}`, en: `${ended(en, '.')} ${source.en}` })

@@ -1,4 +1,4 @@
-/** Days of the regulations, each with its sentence. */
+/** Tests legal deadlines, their explanations, and date arithmetic. */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { addDays, addMonths, addYears, dayOf, daysFrom, isDay } from './dates.ts'
@@ -6,15 +6,15 @@ import { probationEnds, probationExtendedUntil, remindOn, removalFrom, suspensio
 
 const at = '532530'
 
-describe('development of members', () => {
-  test('the talk comes within a month of the application, the last day of a shorter month', () => {
+describe('admission', () => {
+  test('the talk is due one month after the application, clamped to a shorter month', () => {
     expect(talkBy('2025-01-31', at)).toMatchObject({
       day: '2025-02-28',
       sentence: { zh: '2025年1月31日递交入党申请书，1个月内派人谈话，最迟2025年2月28日。《中国共产党发展党员工作细则》' },
     })
   })
 
-  test('an activist is trained for a year', () => {
+  test('an activist can become a development target after one year', () => {
     expect(targetFrom('2025-03-10', at)).toMatchObject({
       day: '2026-03-10',
       sentence: {
@@ -39,7 +39,7 @@ describe('development of members', () => {
 })
 
 describe('membership', () => {
-  test('may be stopped six months after the last contact', () => {
+  test('may be suspended six months after the last contact', () => {
     expect(suspensionFrom('2026-01-15', at)).toMatchObject({
       day: '2026-07-15',
       sentence: {
@@ -48,7 +48,7 @@ describe('membership', () => {
     })
   })
 
-  test('may end by removal two years after it was stopped', () => {
+  test('may end by removal two years after suspension', () => {
     expect(removalFrom('2026-08-01', at)).toMatchObject({
       day: '2028-08-01',
       sentence: {
@@ -58,7 +58,7 @@ describe('membership', () => {
   })
 })
 
-test('a term of office is called to mind six months before its end', () => {
+test('the election reminder starts six months before the term ends', () => {
   expect(remindOn('2029-05-20', { on: '2028-11-20', at })).toMatchObject({
     day: '2028-11-20',
     sentence: { zh: '任期至2029年5月20日届满，提前6个月、从2028年11月20日起提醒换届。《中国共产党支部工作条例（试行）》' },
@@ -66,7 +66,7 @@ test('a term of office is called to mind six months before its end', () => {
 })
 
 describe('dates', () => {
-  test('are those of Asia/Shanghai, whatever the clock of the server', () => {
+  test("use Asia/Shanghai regardless of the server's time zone", () => {
     expect(dayOf(new Date('2026-03-31T15:59:59Z'))).toBe('2026-03-31')
     expect(dayOf(new Date('2026-03-31T16:00:00Z'))).toBe('2026-04-01')
   })
@@ -80,14 +80,14 @@ describe('dates', () => {
     expect(daysFrom('2026-03-01', '2026-03-31')).toBe(31)
   })
 
-  test('that are no days are refused', () => {
+  test('are rejected when invalid', () => {
     for (const day of ['2026-02-29', '2026-13-01', '2026-1-1', '', '1900-02-29']) {
       expect(isDay(day)).toBe(false)
       expect(() => addMonths(day, 1)).toThrow(RangeError)
     }
   })
 
-  test('any real day survives there and back, and months never leave their month', () => {
+  test('adding days is reversible, and adding months never overflows into the next month', () => {
     const days = fc.integer({ min: 0, max: 60_000 }).map((n) => addDays('1950-01-01', n))
     fc.assert(
       fc.property(days, fc.integer({ min: -600, max: 600 }), (day, n) => {

@@ -1,6 +1,6 @@
 /**
- * Days the rules compute from a day: development of members, their status, terms of office, licences. Each says how it came about, and is asked for
- * a place: `at` as in `RuleContext`, by the wording of the day it runs from.
+ * Deadlines for admission, membership status and terms of office, each with an explanation. `at` is the area code, as in `RuleContext`. The
+ * rule version in force on the start date applies.
  */
 import { said } from './cite.ts'
 import { addMonths, addYears, formatDay } from './dates.ts'
@@ -10,16 +10,16 @@ export interface Deadline extends CitedVerdict {
   day: string
 }
 
-/** A deadline with its source added to what is said. */
+/** Builds a deadline whose explanation ends with the rule's citation. */
 export const deadline = (ruleId: string, when: RuleContext, day: string, sentence: LocalizedText): Deadline => ({
   day,
   ...said(ruleId, when, sentence),
 })
 
-/** 2026年3月10日, 10 Mar 2026. */
+/** Formats a date with its year: 2026年3月10日 / 10 Mar 2026. */
 export const dated = (day: string): LocalizedText => formatDay(day, '-')
 
-/** Last day for the talk with somebody who applied. */
+/** Returns the last day for the talk with an applicant. */
 export function talkBy(appliedOn: string, at: string): Deadline {
   const when = { on: appliedOn, at }
   const months = count('DEV-02', 'withinMonths', when)
@@ -30,7 +30,7 @@ export function talkBy(appliedOn: string, at: string): Deadline {
   })
 }
 
-/** First day on which an activist may become a development target. */
+/** Returns the first day on which an activist may become a development target. */
 export function targetFrom(activistOn: string, at: string): Deadline {
   const when = { on: activistOn, at }
   const years = count('DEV-06', 'minYears', when)
@@ -41,7 +41,7 @@ export function targetFrom(activistOn: string, at: string): Deadline {
   })
 }
 
-/** Last day of probation. Probation starts at the admission meeting, even if approval comes months later. */
+/** Returns the last day of probation. Probation starts at the admission meeting, even if approval comes months later. */
 export function probationEnds(admittedOn: string, at: string): Deadline {
   const when = { on: admittedOn, at }
   const years = count('DEV-21', 'years', when)
@@ -52,7 +52,7 @@ export function probationEnds(admittedOn: string, at: string): Deadline {
   })
 }
 
-/** Between which days an extended probation ends. */
+/** Returns the earliest and latest end of an extended probation. */
 export function probationExtendedUntil(admittedOn: string, at: string): { earliest: string; latest: string } & CitedVerdict {
   const when = { on: admittedOn, at }
   const ends = probationEnds(admittedOn, at).day
@@ -65,7 +65,7 @@ export function probationExtendedUntil(admittedOn: string, at: string): { earlie
   return { earliest, latest, ...told }
 }
 
-/** First day on which membership may be suspended after lost contact. Suspension needs a decision and is never automatic. */
+/** Returns the first day on which membership may be suspended after lost contact. Suspension needs a decision and is never automatic. */
 export function suspensionFrom(lastContactOn: string, at: string): Deadline {
   const when = { on: lastContactOn, at }
   const months = count('MEM-LOST-SUSPEND', 'months', when)
@@ -76,7 +76,7 @@ export function suspensionFrom(lastContactOn: string, at: string): Deadline {
   })
 }
 
-/** First day on which a stopped membership may end by removal. */
+/** Returns the first day on which a suspended member may be removed. */
 export function removalFrom(suspendedOn: string, at: string): Deadline {
   const when = { on: suspendedOn, at }
   const years = count('MEM-SUSPEND-REMOVE', 'years', when)
@@ -87,7 +87,9 @@ export function removalFrom(suspendedOn: string, at: string): Deadline {
   })
 }
 
-/** The day from which the superior reminds of an election. It runs backwards, so what holds on the day it is asked for counts. */
+/**
+ * Returns the first day of the superior's election reminder. It is counted back from a future date, so the rule version of `when` applies.
+ */
 export function remindOn(termEndsOn: string, when: RuleContext): Deadline {
   const months = count('ORG-TERM-REMIND', 'monthsBefore', when)
   const day = addMonths(termEndsOn, -months)

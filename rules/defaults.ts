@@ -1,11 +1,14 @@
-/** Which rule values have no verified source, so that operators see them as defaults to confirm. */
+/** Identifies rule values without a verified source, which operators see as defaults to confirm. */
 import { parametersOf } from './parameters.ts'
 import { allRules, type Rule, type LocalizedText } from './rule.ts'
 
-/** The national rules, the platform's own, and those of this province. @param province two digits */
+/**
+ * Lists the national rules, the platform's own rules and this province's rules.
+ * @param province two digits
+ */
 export const rulesOfProvince = (province: string): Rule[] => allRules().filter((each) => (each.province ?? province) === province)
 
-/** Why a built-in rule's values are only defaults. Undefined for a rule with a verified source, and for one that has no values. */
+/** Explains why a built-in rule's values are only defaults. Undefined if the source is verified or the rule has no values. */
 export function defaultReason({ source, confidence, scope, params }: Rule): LocalizedText | undefined {
   if (parametersOf(params).length === 0) return undefined
   if (source === 'product') return { zh: '平台设定，无文件依据', en: 'Chosen by the platform; no document states it' }

@@ -11,11 +11,11 @@ test.each([
   ['1980年3月5日生', '出生日期'],
   ['生于1980.03.05', '出生日期'],
   ['19800305出生', '出生日期'],
-])('%s is not published', (text, why) => {
+])('rejects %s as personal data', (text, why) => {
   expect(tooPersonal(text, '2026-06-01')?.zh).toContain(why)
 })
 
-test('a notice as offices write it is', () => {
+test('accepts a typical notice with a birth month, recent dates and office landlines', () => {
   const text =
     '李明，男，1980年3月生，2002.07参加工作。公示时间：2026年6月1日至2026-06-08。电话：0873-12380、0873-52212345、010-20031105，邮编661500。'
   expect(tooPersonal(text, '2026-06-01')).toBeUndefined()

@@ -1,7 +1,7 @@
 /** Personal data that a public text must not contain. Source: 个人信息保护法 Art.25. */
 import type { LocalizedText } from './rule.ts'
 
-/** A full date so many years ago is taken for a birthday: whoever is named in a notice is at least as old. */
+/** A full date at least this many years ago is treated as a birth date. People named in notices are at least this old. */
 const leastAge = 16
 
 const identityNumber = /\d{6}[ -]?(?:19|20)\d{6}[ -]?\d{3}[\dX]|\d{15}/i
@@ -9,12 +9,12 @@ const mobileNumber = /(?<!\d)(?:86[ -]?)?1\d{2}[ -]?\d{4}[ -]?\d{4}(?!\d)/
 const fullDates = /(?<!\d)((?:19|20)\d{2})(?: ?年 ?\d{1,2} ?月 ?\d{1,2} ?[日号]|([./-])\d{1,2}\2\d{1,2}(?!\d)|[01]\d[0-3]\d(?= ?出?生))/g
 
 /**
- * Why this text may not be published, or undefined. An office's landline and a month of birth may stand in it.
- * The sentence never repeats what was found.
- * @param on the day from which it is to be read
+ * Returns why a text must not be published, or undefined. Landlines and birth months are allowed. The message never repeats the detected
+ * data.
+ * @param on the publication date
  */
 export function tooPersonal(text: string, on: string): LocalizedText | undefined {
-  // As a Chinese keyboard types them, digits are wide; what cannot be seen hides nothing.
+  // Normalise full-width digits from Chinese keyboards, and remove invisible characters that could hide a match.
   const plain = text.normalize('NFKC').replace(/\p{Cf}/gu, '')
   if (identityNumber.test(plain))
     return { zh: '公开的内容里不能有身份证号，请删去。', en: 'What is published holds no identity number; take it out.' }

@@ -59,7 +59,7 @@ test('a pasted notice gives its ranges and working days, also across the turn of
   expect(parseHolidayNotice('一、元旦：13月45日放假', 2029).holidays).toEqual([])
 })
 
-test('an entered year replaces cached days, and its New Year holiday reaches back into December', () => {
+test('an entered year replaces cached days, including New Year holiday dates in the previous December', () => {
   expect(workDay('2028-01-03', county)).toEqual({ working: true, provisional: true })
   expect(addWorkingDays('2027-12-30', 1, county)).toBe('2027-12-31')
   setEnteredSchedules([{ year: 2028, source: '测试', holidays: [{ name: '元旦', from: '2027-12-31', until: '2028-01-03' }], workdays: [] }])

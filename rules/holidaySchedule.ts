@@ -13,7 +13,7 @@ const maxMakeUpDistanceDays = 14
 const problem = (field: string, zh: string, en: string): Violation => ({ code: 'INVALID', field, sentence: { zh, en } })
 const inChinese = (day: string) => `${Number(day.slice(5, 7))}月${Number(day.slice(8))}日`
 
-/** The schedule in force for a year, entered or built in; undefined when the year has none. */
+/** Returns the schedule in force for a year, entered or built in, or undefined if there is none. */
 export function findHolidaySchedule(year: number): HolidaySchedule | undefined {
   const listed = holidaySchedules().find((each) => each.year === year)
   if (listed !== undefined || !isPublished(`${year}-01-01`)) return listed
@@ -29,7 +29,7 @@ export function findHolidaySchedule(year: number): HolidaySchedule | undefined {
   return schedule
 }
 
-/** Likely typing mistakes, each with its field (`holidays.2`, `workdays.0`). All dates must be real days. */
+/** Lists likely typing mistakes, each with its field (`holidays.2`, `workdays.0`). All dates must be valid. */
 export function holidayScheduleProblems(schedule: HolidaySchedule): Violation[] {
   const problems = [
     ...schedule.holidays.flatMap((holiday, index) => holidayProblem(schedule, holiday, index) ?? []),

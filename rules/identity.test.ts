@@ -1,4 +1,4 @@
-/** Numbers of impossible persons, born in 1900. */
+/** The numbers belong to fictitious people born in 1900. */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { checkIdentityNumber } from './identity.ts'
@@ -9,11 +9,11 @@ const reason = (number: string) => {
 }
 
 describe('an identity number', () => {
-  test.each(['530000190001010002', '530000190001010010'])('%s is right', (number) => {
+  test.each(['530000190001010002', '530000190001010010'])('%s is valid', (number) => {
     expect(checkIdentityNumber(number)).toEqual({ ok: true })
   })
 
-  test('with a right check character and an impossible day is refused for its day', () => {
+  test('with a correct check character is rejected if the birth date does not exist', () => {
     expect(checkIdentityNumber('530628190002290025')).toEqual({
       ok: false,
       reason: {
@@ -23,17 +23,17 @@ describe('an identity number', () => {
     })
   })
 
-  test('says what the last character should be', () => {
+  test('with a wrong check character gets an error that names the expected one', () => {
     expect(reason('530000190001010003')).toBe('公民身份号码末位应为2，现在是3，至少有一位写错，请核对（GB 11643-1999）。')
   })
 
-  test('says how long it is, and which characters it may have', () => {
+  test('with a wrong length or character gets a specific error', () => {
     expect(reason('53000019000101000')).toContain('应为18位，现在是17位')
     expect(reason('53000019000101000x')).toContain('末位为数字或大写X')
     expect(reason('5300001900O1010002')).toContain('前17位应为数字')
   })
 
-  test('with one digit changed is never right', () => {
+  test('with one digit changed is always invalid', () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 16 }), fc.integer({ min: 1, max: 9 }), (place, more) => {
         const number = '530000190001010002'

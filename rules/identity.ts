@@ -8,18 +8,18 @@ import type { LocalizedText } from './rule.ts'
 export type IdentityVerdict = { ok: true } | { ok: false; reason: LocalizedText }
 
 /**
- * 530000***********2: region and check character stay. The usual mask keeps the last four, and so hides only the birthday, which stands beside it
- * in every record; and those four are what a new device is asked for.
+ * Masks all but the region and the check character: 530000***********2. The usual mask shows the last four characters, so it hides only the
+ * birth date, which every record shows anyway. Those four characters are also used to verify a new device.
  */
 export const maskIdentity = (number: string): string => (number === '' ? '' : `${number.slice(0, 6)}***********${number.slice(-1)}`)
-/** 138****0001. */
+/** Masks a phone number as 138****0001. */
 export const maskPhone = (phone: string | null): string =>
   phone === null || phone === '' ? '' : `${phone.slice(0, 3)}****${phone.slice(-4)}`
 
 const source = 'GB 11643-1999'
 const wrong = (zh: string, en: string): IdentityVerdict => ({ ok: false, reason: { zh: `${zh}（${source}）。`, en: `${en} (${source}).` } })
 
-/** Checks in the order in which a person can put it right: length, characters, date, check character. */
+/** Reports the first error, in the order that is easiest to correct: length, characters, date, check character. */
 export function checkIdentityNumber(number: string): IdentityVerdict {
   if (number.length !== 18) {
     return wrong(
@@ -47,7 +47,7 @@ export function checkIdentityNumber(number: string): IdentityVerdict {
   return { ok: true }
 }
 
-/** ISO 7064 MOD 11-2: each digit is added and the sum doubled, modulo 11; what is missing to 12 is the check, 10 written X. */
+/** Calculates the ISO 7064 MOD 11-2 check character of the first 17 digits. The value 10 is written X. */
 export function checkCharacter(digits: string): string {
   const sum = digits.split('').reduce((sofar, digit) => ((sofar + Number(digit)) * 2) % 11, 0)
   const value = (12 - sum) % 11
@@ -57,7 +57,7 @@ export function checkCharacter(digits: string): string {
 const creditCharacters = '0123456789ABCDEFGHJKLMNPQRTUWXY'
 const creditWeights = [1, 3, 9, 27, 19, 26, 16, 17, 20, 29, 25, 13, 8, 24, 10, 30, 28]
 
-/** 统一社会信用代码: does its last character follow from the others? Some real ones do not, so warn and never refuse. Source: GB 32100-2015. */
+/** Validates a 统一社会信用代码 and its check character. Some real codes fail, so callers must only warn. Source: GB 32100-2015. */
 export function isCreditCode(code: string): boolean {
   if (!/^[0-9A-HJ-NPQRTUWXY]{18}$/.test(code)) return false
   const sum = creditWeights.reduce((total, weight, n) => total + weight * creditCharacters.indexOf(code.charAt(n)), 0)

@@ -1,4 +1,4 @@
-/** The rules' door: pure functions over `rules.json`, the same on the phone, in the server and in the tests. */
+/** Entry point `#rules`: pure functions over `rules.json`, shared by the web apps, the server and the tests. */
 export { isSized, lacksSecretary, organisationFindings } from './directory/findings.ts'
 export {
   adultFrom,

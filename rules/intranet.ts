@@ -1,4 +1,4 @@
-/** The law on cadres and civil servants. It joins the catalogue when one of the intranet's doors is entered, and nothing of the extranet does so. */
+/** Adds the rules on cadres and civil servants to the catalogue on import. Only intranet entry points import this file. */
 import law from './intranet.json' with { type: 'json' }
 import { addRules } from './rule.ts'
 

@@ -1,4 +1,4 @@
-/** The numbers of a rule under the names people know, for whoever reads or lays them down. Parts that are no number say what the rule is, and stay. */
+/** Lists a rule's editable parameters with display labels. Other parameters define the rule itself and cannot be overridden. */
 import { isPer, nameOfPer } from './periods.ts'
 import type { Params, LocalizedText } from './rule.ts'
 
@@ -180,21 +180,21 @@ const words: Readonly<Record<string, readonly [zh: string, en: string]>> = {
 }
 
 export interface Parameter {
-  /** Where it stands in the rule: `seats.min`. */
+  /** Dotted path within the rule's parameters, such as `seats.min`. */
   path: string
   name: LocalizedText
   value: number | string
-  /** What else it may be; without, any number above 0. */
+  /** The allowed values. If absent, any positive number is allowed. */
   choices?: readonly string[]
 }
 
-/** Parts whose name is Chinese already: 创新团队. */
+/** A key without a label, such as 创新团队, is displayed unchanged. */
 const named = (key: string): LocalizedText => {
   const [zh, en] = words[key] ?? [key, key]
   return { zh, en }
 }
 
-/** What of a rule an area can state for itself: its numbers, by which period it counts, and choices the rule leaves open. */
+/** Lists the parameters that an area can override: numbers, period lengths, and values with listed options. */
 export function parametersOf(params: Params, above = '', of?: LocalizedText): Parameter[] {
   return Object.entries(params).flatMap(([key, value]): Parameter[] => {
     const path = above === '' ? key : `${above}.${key}`
@@ -215,11 +215,11 @@ const choiceWords: Readonly<Record<string, LocalizedText>> = {
   PRESENT: { zh: '实到会人数', en: 'those present' },
 }
 
-/** 季度 · 应到会人数 · 3. */
+/** Formats a parameter value: 季度, 应到会人数 or 3. */
 export const valueInWords = (value: number | string): LocalizedText =>
   isPer(value) ? nameOfPer(value) : (choiceWords[value] ?? { zh: String(value), en: String(value) })
 
-/** 每季度，至少1. */
+/** Formats all editable parameters: 每季度，至少1. */
 export function paramsInWords(params: Params): LocalizedText {
   const said = parametersOf(params).map(({ name, value }) => ({ name, value: valueInWords(value) }))
   return {
@@ -228,7 +228,7 @@ export function paramsInWords(params: Params): LocalizedText {
   }
 }
 
-/** The same rule with another value in one place. */
+/** Returns a copy of the parameters with the value at `path` replaced. */
 export function withParameter(params: Params, path: string, value: number | string): Params {
   const [key = '', ...rest] = path.split('.')
   const inner = params[key]

@@ -1,4 +1,4 @@
-/** Months, quarters and years of the calendar, as duties are counted by them (Asia/Shanghai). */
+/** Calendar months, quarters and years: the periods of duties (Asia/Shanghai). */
 import { inChinese } from './cite.ts'
 import { addMonths, daysFrom, endOfMonth } from './dates.ts'
 import type { LocalizedText } from './rule.ts'
@@ -6,10 +6,9 @@ import type { LocalizedText } from './rule.ts'
 export const pers = ['MONTH', 'QUARTER', 'YEAR'] as const
 export type Per = (typeof pers)[number]
 
-/** Is this, as a rule states it, such a length? */
 export const isPer = (per: unknown): per is Per => pers.some((each) => each === per)
 
-/** 月 · 季度 · 年. */
+/** Returns the unit's label: 月, 季度 or 年. */
 export const nameOfPer = (per: Per): LocalizedText =>
   ({ MONTH: { zh: '月', en: 'month' }, QUARTER: { zh: '季度', en: 'quarter' }, YEAR: { zh: '年', en: 'year' } })[per]
 
@@ -21,7 +20,7 @@ export interface Period {
   end: string
 }
 
-/** From the first day to the last, both counted; no last day means it goes on. */
+/** An inclusive date range. A null `until` means open-ended. */
 export interface Span {
   from: string
   until: string | null
@@ -29,7 +28,7 @@ export interface Span {
 
 const monthsIn: Record<Per, number> = { MONTH: 1, QUARTER: 3, YEAR: 12 }
 
-/** The period of this length that holds the day. */
+/** Returns the month, quarter or year that contains `day`. */
 export function periodOf(per: Per, day: string): Period {
   const [year, month] = [day.slice(0, 4), Number(day.slice(5, 7))]
   const first = month - ((month - 1) % monthsIn[per])
@@ -39,7 +38,7 @@ export function periodOf(per: Per, day: string): Period {
   return { per, id, start, end }
 }
 
-/** Periods one after another, from the one that holds the first day to the one that holds the last. */
+/** Lists the consecutive periods that cover `from` to `until`. */
 export function periodsBetween(per: Per, from: string, until: string): Period[] {
   const found: Period[] = []
   for (let period = periodOf(per, from); period.start <= until; period = periodOf(per, addMonths(period.start, monthsIn[per])))
@@ -47,7 +46,7 @@ export function periodsBetween(per: Per, from: string, until: string): Period[] 
   return found
 }
 
-/** 2026年3月 · 2026年第一季度 · 2026年. */
+/** Returns a period's label: 2026年3月, 2026年第一季度 or 2026年. */
 export function nameOfPeriod({ per, id }: Period): LocalizedText {
   const [year = '', part = ''] = id.split('-')
   if (per === 'YEAR') return { zh: `${year}年`, en: year }
@@ -55,7 +54,7 @@ export function nameOfPeriod({ per, id }: Period): LocalizedText {
   return { zh: `${year}年第${inChinese(Number(part.slice(1)))}季度`, en: `${part} of ${year}` }
 }
 
-/** Days of the period that these spans, which do not overlap, cover. */
+/** Counts the days of the period that the spans cover. The spans must not overlap. */
 export function daysCovered({ start, end }: Period, spans: readonly Span[]): number {
   return spans.reduce((sum, { from, until }) => {
     const first = from > start ? from : start

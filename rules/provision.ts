@@ -1,6 +1,6 @@
 /**
- * What a province, prefecture or county may lay down for itself (地方规定): the parameters of a rule that leaves room, from a day that is still to come.
- * What was done before that day stays judged by what held then.
+ * Validates local rule overrides (provisions 地方规定). A province, prefecture or county may change the parameters of a configurable rule
+ * from a future date. Earlier records keep the rule version of their time.
  */
 import type { Violation } from './party-life/violations.ts'
 import { isDay } from './dates.ts'
@@ -10,7 +10,10 @@ import { findRule, type LocalWording, type Params, rule, type LocalizedText } fr
 
 const misfit = (field: string, zh: string, en: string): Violation => ({ code: 'INVALID', field, sentence: { zh, en } })
 
-/** What does not fit, at its field; undefined when it may be laid down. @param today YYYY-MM-DD */
+/**
+ * Returns the first violation in an override, or undefined if it is valid.
+ * @param today YYYY-MM-DD
+ */
 export function provisionAmiss(
   { ruleId, at, from, params }: Pick<LocalWording, 'ruleId' | 'at' | 'from' | 'params'>,
   today: string,
@@ -31,7 +34,7 @@ export function provisionAmiss(
   return amiss ?? perAmiss(ruleId, from, rule(ruleId, { on: from, at }).params['per'], (params ?? general.params)['per'])
 }
 
-/** Only duties are counted by periods of another length, and from a day on which both begin: no week is asked for twice or not at all. */
+/** Only meeting duties may change their period length. The change must start when both periods start, to avoid gaps and overlaps. */
 function perAmiss(ruleId: string, from: string, now: unknown, then: unknown): Violation | undefined {
   if (now === then) return undefined
   if (kindFor(ruleId) === null) return misfit('params.per', stays.zh, stays.en)
@@ -63,8 +66,8 @@ function objectAmiss(field: string, now: Params, wanted: unknown): Violation | u
 const stays: LocalizedText = { zh: '这一项各地都一样，不能另行规定。', en: 'This part is the same everywhere.' }
 
 /**
- * What may be another is what `parametersOf` names, since whoever agrees reads nothing else; all other parts stay.
- * @param beside the rule it stands in, which may name the choices
+ * Only values listed by `parametersOf` may change, because the approver sees no others.
+ * @param beside the enclosing parameters, which may list the allowed `options`
  */
 function valueAmiss(field: string, now: unknown, wanted: unknown, beside: Params): Violation | undefined {
   if (typeof now === 'number') return numberAmiss(field, now, wanted)
@@ -77,7 +80,7 @@ function valueAmiss(field: string, now: unknown, wanted: unknown, beside: Params
   return fits ? undefined : misfit(field, stays.zh, stays.en)
 }
 
-/** Ten times as much is a slip of the key, and a year has four quarters. */
+/** Rejects ten or more times the default as a typing mistake, and a quarter above 4. */
 function numberAmiss(field: string, now: number, wanted: unknown): Violation | undefined {
   const whole = Number.isInteger(now)
   const below = field.endsWith('.quarter') ? 5 : now * 10

@@ -1,4 +1,4 @@
-/** The catalogue itself, and how a rule is cited. */
+/** Tests the rule catalogue, local overrides and citations. */
 import { afterEach, describe, expect, test } from 'vitest'
 import catalogue from './rules.json' with { type: 'json' }
 import { citationOf, cite, inChinese } from './cite.ts'
@@ -20,24 +20,24 @@ describe('the catalogue', () => {
     expect(new Set(allRules().map(({ id }) => id)).size).toBe(allRules().length)
   })
 
-  test('refuses an id that is not there', () => {
+  test('rejects an unknown id', () => {
     expect(findRule('MEET-NOTHING')).toBeUndefined()
     expect(() => rule('MEET-NOTHING', when)).toThrow('no rule MEET-NOTHING')
   })
 
-  test('gives every rule a version, the same each time and another one for another wording', () => {
+  test('gives each rule a stable version that depends on its content', () => {
     const versions = allRules().map(({ id }) => versionOf(id, when))
     expect(versions).toEqual(allRules().map(({ id }) => versionOf(id, when)))
     expect(versionOf('MEET-GENERAL', when)).not.toBe(versionOf('MEET-COMMITTEE', when))
   })
 
-  // A record keeps the version it was judged by; when a wording changes, the one before belongs under `earlier` with its last day.
-  test('keeps every wording that was ever released', () => {
+  // Records store the rule version that applied. When a rule changes, put its old content under `earlier` with its last day.
+  test('keeps every released rule version', () => {
     const known: Readonly<Record<string, readonly string[]>> = released
     const lost = Object.entries(known).flatMap(([id, versions]) =>
       versions.filter((version) => wordingOf(id, version) === undefined).map((version) => `${id} ${version}`),
     )
-    expect(lost, 'put the wording before under `earlier` in rules.json').toEqual([])
+    expect(lost, 'put the previous version under `earlier` in rules.json').toEqual([])
     const unlisted = allRules().flatMap(({ id }) =>
       known[id]?.includes(versionOf(id, nationalDefault)) === true
         ? []
@@ -47,7 +47,7 @@ describe('the catalogue', () => {
   })
 })
 
-describe('what an area lays down', () => {
+describe('a local override', () => {
   afterEach(() => holdWordings([]))
 
   const twoThemeDays: LocalWording = {
@@ -60,13 +60,13 @@ describe('what an area lays down', () => {
   }
   const themeDays = (on: string, at: string) => count('MEET-THEME', 'min', { on, at })
 
-  test('holds there from its day on, and nowhere else', () => {
+  test('applies only in its area and from its start date', () => {
     holdWordings([twoThemeDays])
     expect([themeDays('2026-04-30', '532530'), themeDays('2026-05-01', '532530'), themeDays('2026-05-01', '532531')]).toEqual([1, 2, 1])
     expect(citationOf('MEET-THEME', { on: '2026-05-01', at: '532530' })).toBe('《金平县委组织部关于主题党日的通知》第二条')
   })
 
-  test('of the nearest area that says something counts, until it gives the matter back', () => {
+  test('of the most specific area wins until it is withdrawn', () => {
     const province = { ...twoThemeDays, at: '530000', from: '2026-03-01', params: { per: 'MONTH', min: 3, fixedDay: true } }
     holdWordings([province, twoThemeDays, { ...twoThemeDays, from: '2026-08-01', params: null }])
     const days = ['2026-02-28', '2026-03-01', '2026-05-01', '2026-07-31', '2026-08-01']
@@ -88,7 +88,7 @@ describe('what an area lays down', () => {
     recordsFrom: '2010-07-01',
   }
 
-  test('judges each month by what held when it began, and the verdict finds its wording again', () => {
+  test("applies to months that begin under it, and can be found by a duty's rule version", () => {
     holdWordings([twoThemeDays])
     const duties = dutiesOf(branch, [], '2026-06-20').filter(({ ruleId, period }) => ruleId === 'MEET-THEME' && period >= '2026-04')
     expect(duties.map(({ period, required }) => [period, required])).toEqual([
@@ -100,7 +100,7 @@ describe('what an area lays down', () => {
     expect(duties[1]?.sentence.zh).toContain('《金平县委组织部关于主题党日的通知》')
   })
 
-  test('may count by quarters where months were counted; months gone by stay months', () => {
+  test('can change a monthly duty to quarterly without changing past months', () => {
     holdWordings([{ ...twoThemeDays, from: '2026-04-01', params: { per: 'QUARTER', min: 1, fixedDay: true } }])
     const young = { ...branch, establishedOn: '2026-01-01' }
     const periods = dutiesOf(young, [], '2026-06-20').flatMap(({ ruleId, period }) => (ruleId === 'MEET-THEME' ? [period] : []))
@@ -117,28 +117,28 @@ describe('what an area lays down', () => {
     [{ params: { per: 'MONTH', min: 1 } }, 'params.fixedDay'],
     [{ params: { per: 'MONTH', min: 1, fixedDay: true, points: 3 } }, 'params.points'],
     [{ ruleId: 'LIFE-REVIEW', params: { ...rule('LIFE-REVIEW', when).params, excellent: 'members>=excellent*0+1' } }, 'params.excellent'],
-    // Was: accepted, though whoever agreed read “nothing changes”: parts that no page shows and no sentence names.
+    // The approver cannot see these parameters, so they must not change.
     [{ ruleId: 'MEET-COMMITTEE-PASS', params: { pass: 'agree*999>members' } }, 'params.pass'],
     [{ ruleId: 'MEET-COMMITTEE-PASS', params: { pass: 'agree*0>members' } }, 'params.pass'],
     [{ params: { per: 'MONTH', min: 1, fixedDay: false } }, 'params.fixedDay'],
     [{ ruleId: 'ELEC-WINNER', params: { ...rule('ELEC-WINNER', when).params, test: 'PRESENT' } }, 'params.test'],
-    // Was: accepted; by the day of departure somebody was away for long, by today for short, and could get neither pass nor letter.
+    // If this rule changed, one trip could be long by the old version and short by the new one, and get neither pass nor letter.
     [{ ruleId: 'FLOW-CERTIFICATE', params: { underMonths: 9 } }, 'ruleId'],
-    // Was: accepted; a pass was then valid until the year 10360, and a branch owed 100000 meetings a month.
+    // Implausibly large values, such as a pass valid until the year 10360.
     [{ ruleId: 'FLOW-PASS-VALID', params: { months: 100_000 } }, 'params.months'],
     [{ params: { per: 'MONTH', min: 11, fixedDay: true } }, 'params.min'],
-    // Was: accepted; no general branch could have the right size.
+    // With `min` above `max`, no general branch could have a valid size.
     [{ ruleId: 'ORG-GENERAL-BRANCH', params: { min: 120, max: 99, deviation: 'with approval' } }, 'params.max'],
-    // Was: accepted, and read as 8 hours a year.
+    // Study hours are always annual, so this would be read as 8 hours a year.
     [{ ruleId: 'EDU-HOURS-MEMBER', params: { per: 'QUARTER', hours: 8, counts: ['集中培训', '集体学习'] } }, 'params.per'],
-    // Was: accepted; nothing was asked in the weeks between the last month and the first quarter.
+    // This would leave weeks without a duty between the last month and the first quarter.
     [{ from: '2026-05-10', params: { per: 'QUARTER', min: 1, fixedDay: true } }, 'from'],
-  ])('%j is refused at %s', (part, field) => {
+  ])('%j is rejected at the field %s', (part, field) => {
     expect(provisionAmiss({ ...twoThemeDays, ...part }, '2026-03-10')?.field).toBe(field)
   })
 
-  // Was: a wording that another took the place of before its day was lost, and with it what a duty of the months ahead had been judged by.
-  test('of two for the same day the latest holds, and both are found again', () => {
+  // Duties of future months may already refer to the replaced version.
+  test('replaces an older one with the same start date, whose version can still be found', () => {
     const three = { ...twoThemeDays, params: { per: 'MONTH', min: 3, fixedDay: true } }
     holdWordings([twoThemeDays])
     const before = versionOf('MEET-THEME', { on: '2026-05-01', at: '532530' })
@@ -147,8 +147,8 @@ describe('what an area lays down', () => {
     expect(wordingOf('MEET-THEME', before)?.params['min']).toBe(2)
   })
 
-  // Was: with more ways asked for than there are, nobody could ever be declared lost.
-  test('asks for no more ways of looking than there are', () => {
+  // Otherwise contact could never be declared lost.
+  test('cannot require more tracing methods than exist', () => {
     const asked = (waysAtLeast: number) => {
       holdWordings([{ ...twoThemeDays, ruleId: 'FLOW-LOOK', params: { waysAtLeast } }])
       return waysToLook({ on: '2026-05-01', at: '532530' })
@@ -156,8 +156,8 @@ describe('what an area lays down', () => {
     expect([2, 9].map(asked)).toEqual([2, 4])
   })
 
-  // Was: the house did not open any more when a rule had left the catalogue, and a rule with a new number was read by nobody in that county.
-  test('outlives the release it was laid down in', () => {
+  // The server must still start, and the county must get the new parameter's default.
+  test('does no harm when a later release removes its rule or adds a parameter', () => {
     const { min: _min, ...before } = twoThemeDays.params as { min: number }
     holdWordings([
       { ...twoThemeDays, ruleId: 'MEET-GONE' },
@@ -166,31 +166,31 @@ describe('what an area lays down', () => {
     expect(themeDays('2026-05-01', '532530')).toBe(1)
   })
 
-  // Was: “urgent” and “missed” came on the day of the wording of today, so duties judged by the one before stayed as they were until the next month.
-  test('lets a period be looked at again on the days of its own wording', () => {
+  // With today's rule version, the state change could be missed until the next month.
+  test('does not move the recalculation date of a period that began before it', () => {
     const params = { MONTH: 25, QUARTER: 30, YEAR: 60 }
     holdWordings([{ ...twoThemeDays, ruleId: 'DUTY-DUE-SOON', from: '2026-05-12', params }])
     const duties = dutiesOf(branch, [], '2026-05-15').filter(({ ruleId, period }) => ruleId === 'MEET-THEME' && period === '2026-05')
     expect([duties[0]?.state, lookAgainOn(branch, duties, '2026-05-15')]).toEqual(['UPCOMING', '2026-05-21'])
   })
 
-  // Was: what changed in the middle of a month was seen in the next one, when anything happened in the branch before.
-  test('lets everybody be looked at again on the day it begins', () => {
+  // A change in the middle of a month must not wait for the next month.
+  test('triggers recalculation in its area on its start date', () => {
     holdWordings([{ ...twoThemeDays, ruleId: 'ORG-BRANCH-MIN', from: '2026-05-12', params: { countOf: 'FULL', min: 6 } }])
     expect(lookAgainOn(branch, dutiesOf(branch, [], '2026-05-09'), '2026-05-09')).toBe('2026-05-12')
     expect(lookAgainOn({ ...branch, county: '532531' }, [], '2026-05-09')).toBe('2026-06-01')
   })
 
-  // Was: read as on the last day of the term, so branches were reminded by what held only later.
-  test('reminds of an election by what holds today', () => {
+  // Looking up the rule for the term's last day would apply the override too early.
+  test('changes election reminders only from its start date', () => {
     holdWordings([{ ...twoThemeDays, ruleId: 'ORG-TERM-REMIND', params: { monthsBefore: 12 } }])
     const term = { startOn: '2024-02-01', nominalEndOn: '2027-02-01', extendedTo: null, seats: [{ role: '书记' }] }
     const reminded = (today: string) => dutiesOf({ ...branch, term }, [], today).some(({ ruleId }) => ruleId === 'ORG-TERM-REMIND')
     expect(['2026-04-30', '2026-05-01'].map(reminded)).toEqual([false, true])
   })
 
-  // Was: a clock that was running already was set again by what was laid down later, and somebody was late overnight.
-  test('leaves running clocks as they are', () => {
+  // Otherwise a member could become overdue overnight.
+  test('does not change deadlines that are already running', () => {
     const facts: FloatFacts = {
       county: '532530',
       state: 'PASS_ISSUED',
@@ -214,8 +214,7 @@ describe('what an area lays down', () => {
     expect(arrive('2026-05-01')).toMatchObject({ dueOn: '2026-05-08', late: true })
   })
 
-  // Was: the plan of next year asked for what this year asks, though something else was laid down already.
-  test('is known to the plan of a year that has not begun', () => {
+  test("with a future start date applies to next year's plan", () => {
     holdWordings([{ ...twoThemeDays, from: '2027-01-01' }])
     const listed = {
       ruleId: 'MEET-THEME',
@@ -228,14 +227,14 @@ describe('what an area lays down', () => {
     expect(asked.map(({ required }) => required)).toEqual(Array.from({ length: 12 }, () => 2))
   })
 
-  test('has a name people know for every number it may state', () => {
+  test('has a Chinese label for every editable parameter', () => {
     const numbers = allRules().flatMap(({ configurable, params }) => (configurable ? parametersOf(params) : []))
     expect(numbers.filter(({ name }) => /[a-zA-Z]/.test(name.zh.replaceAll('dp', ''))).map(({ path }) => path)).toEqual([])
     expect(paramsInWords(rule('MEET-GENERAL', when).params).zh).toBe('每季度，至少1')
     expect(withParameter(rule('ORG-COMMITTEE-MIN', when).params, 'seats.max', 7)).toMatchObject({ min: 7, seats: { min: 3, max: 7 } })
   })
 
-  test('every rule that leaves room may be laid down as it reads, so that one starts from there', () => {
+  test('is valid with the default values of any configurable rule', () => {
     const rules = allRules().filter(({ configurable }) => configurable)
     const amiss = rules.flatMap(
       ({ id, params }) => provisionAmiss({ ruleId: id, at: '532530', from: '2026-05-01', params }, '2026-03-10')?.field ?? [],
@@ -246,7 +245,7 @@ describe('what an area lays down', () => {
 })
 
 describe('a citation', () => {
-  test('has no Chinese in English', () => {
+  test('in English contains no Chinese characters', () => {
     expect(
       allRules()
         .map(({ id }) => cite(id).en)
@@ -271,13 +270,13 @@ describe('a citation', () => {
     expect(citationOf('LIFE-ORG-MEETING')).toBe('《中国共产党支部工作条例（试行）》')
   })
 
-  test('puts no title brackets around what is no document', () => {
+  test('has no title brackets if the source is not a document', () => {
     expect(citationOf('MEET-LATE-ENTRY')).toBe('本平台规则')
     expect(citationOf('ORG-TERM-BRANCH')).toBe('党的基层组织任期规定')
     expect(citationOf('ELEC-EXCLUSION')).toBe('中组部解释')
   })
 
-  test('writes numbers as the regulations do', () => {
+  test('uses Chinese numerals', () => {
     expect([0, 7, 10, 11, 20, 82, 100, 101, 110, 121].map(inChinese)).toEqual([
       '零',
       '七',

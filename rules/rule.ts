@@ -1,6 +1,6 @@
 /**
- * Rules as data: what `rules.json` says of a rule, what an area has laid down instead, and which wording held on a day. A record is judged by the
- * wording of its own day and place, so every number is asked for with both.
+ * Looks up rules in `rules.json`, including earlier versions and local overrides. A record is evaluated under the version for its own date
+ * and area, so every lookup takes a `RuleContext`.
  */
 import { addDays } from './dates.ts'
 import catalogue from './rules.json' with { type: 'json' }
@@ -8,7 +8,7 @@ import catalogue from './rules.json' with { type: 'json' }
 export interface Rule {
   id: string
   name_zh: string
-  /** The document, with its year in brackets; or in plain words where there is no single document. */
+  /** The document title with its year in brackets, or a description if there is no single document. */
   source: string
   /** `11`, `8,10`, or a chapter: `ch.2`. Null when not verified. */
   article: string | null
@@ -16,43 +16,43 @@ export interface Rule {
   type: string
   params: Params
   scope: string
-  /** Two digits, for a rule from one province's document; elsewhere it binds nobody. */
+  /** Two-digit code, for a rule from one province's document. The rule is binding only there. */
   province?: string
   configurable: boolean
   note?: string
-  /** What was in force before, the latest first; each with its last day. */
+  /** Previous versions, newest first, each with its last day. */
   earlier?: readonly ({ until: string } & Partial<Pick<Rule, 'source' | 'article' | 'params'>>)[]
 }
 
 export type Params = Readonly<Record<string, unknown>>
 
-/** The day and the place a rule is asked for. */
+/** The date and area that select a rule's version. */
 export interface RuleContext {
   /** YYYY-MM-DD, Asia/Shanghai. */
   on: string
-  /** Six-digit code of a county, a prefecture or the province (GB/T 2260); `000000` is the country: only what holds everywhere. */
+  /** Six-digit code of a county, prefecture or province (GB/T 2260). `000000` is the whole country, without overrides. */
   at: string
 }
 
-/** For rules that no area may set (`configurable` is false): as they read now. */
+/** Selects the current version without overrides. Use it only for rules whose `configurable` is false. */
 export const nationalDefault: RuleContext = { on: '9999-12-31', at: '000000' }
 
-/** What an area has laid down for a rule that leaves it room (`configurable`), from a day on. */
+/** An area's override of a `configurable` rule, effective on `from`. */
 export interface LocalWording {
   ruleId: string
   /** As in `RuleContext`. */
   at: string
   from: string
-  /** All parameters of the rule. Null: from that day holds again what is laid down above. */
+  /** All of the rule's parameters. Null withdraws the override, so the higher area's version applies again. */
   params: Params | null
-  /** The document that lays it down. */
+  /** The document that enacts the override. */
   source: string
   article: string | null
 }
 
-/** A rule as it reads in an area from a day on; without one, what is above it holds. */
+/** An override merged into a complete rule. `reads` is undefined for a withdrawal. */
 interface Reading {
-  /** 53, 5306 or 530602. */
+  /** Area code prefix: 53, 5306 or 530602. */
   area: string
   from: string
   reads: Rule | undefined
@@ -61,21 +61,21 @@ interface Reading {
 let byId: ReadonlyMap<string, Rule> | undefined
 let local: ReadonlyMap<string, readonly Reading[]> = new Map()
 
-/** `530600` → `5306`: what every code inside begins with. */
+/** Returns the prefix shared by all codes within an area: `530600` → `5306`. */
 const inside = (code: string) => code.replace(/(00){1,3}$/, '')
 
-/** Does the first of these areas hold the second? */
+/** Returns whether the first area contains or equals the second. */
 export const holdsArea = (code: string, other: string): boolean => other.startsWith(inside(code))
 
-/** The rule as it reads in general today, or undefined. Looked up in a table made at the first call, so that code that asks nothing costs nothing. */
+/** Returns a rule's current built-in version, or undefined. The index is built on first use, to keep start-up fast. */
 export function findRule(id: string): Rule | undefined {
   byId ??= new Map(allRules().map((each) => [each.id, each]))
   return byId.get(id)
 }
 
 /**
- * From now on these local wordings hold beside `rules.json`; of two for the same day the first. The server reads them from its database, a phone from
- * what it has fetched. They outlive the release they were laid down in: one of a rule that is not known here holds for nobody.
+ * Replaces the local overrides in this process. Of two with the same area and date, the first wins. The server loads them from its
+ * database, and clients fetch them. Stored overrides outlast releases, so those for unknown rules are ignored.
  */
 export function holdWordings(all: readonly LocalWording[]): void {
   const readings = all.flatMap(({ ruleId, at, from, params, source, article }) => {
@@ -84,21 +84,21 @@ export function holdWordings(all: readonly LocalWording[]): void {
     const reads = params === null ? undefined : { ...known, params, source, article, confidence: 'confirmed' }
     return [{ ruleId, area: inside(at), from, reads }]
   })
-  // The nearest area first, and of each the latest day.
+  // Most specific area first, then latest date first.
   readings.sort((a, b) => b.area.length - a.area.length || (a.from < b.from ? 1 : a.from > b.from ? -1 : 0))
   local = Map.groupBy(readings, ({ ruleId }) => ruleId)
 }
 
-/** Days after this one from which a rule reads differently there. */
+/** Lists the dates after `on` when an override takes effect in the area. */
 export const wordingsAhead = ({ on, at }: RuleContext): string[] =>
   [...local.values()].flatMap((readings) => readings.flatMap(({ area, from }) => (from > on && at.startsWith(area) ? [from] : [])))
 
 let added: readonly Rule[] = []
 
-/** Every rule, as it reads in general. */
+/** Lists the current built-in version of every rule. */
 export const allRules = (): readonly Rule[] => [...catalogue.rules, ...added]
 
-/** Rules that only one zone has. */
+/** Registers rules that only one zone loads. */
 export function addRules(rules: readonly Rule[]): void {
   added = [...added, ...rules]
   byId = undefined
@@ -111,8 +111,8 @@ function general(id: string): Rule {
 }
 
 /**
- * The rule as it reads on that day in that place: what the county has laid down, else the prefecture, else the province, else what holds everywhere.
- * @throws Error on an id that is not in `rules.json`: a mistake of the program, not of a person
+ * Returns the rule for a date and area. Precedence: county override, prefecture override, province override, built-in version.
+ * @throws Error for an unknown id, which is a programming error
  */
 export function rule(id: string, when: RuleContext): Rule {
   const settled = new Set<string>()
@@ -136,31 +136,40 @@ function generalOn(id: string, day: string): Rule {
   return read
 }
 
-/** Earlier wordings are read as whole rules, each made once. */
+/** Cache of earlier versions, merged into complete rules. */
 const former = new WeakMap<object, Rule>()
 
-/** A whole number of a rule. @throws Error when the rule does not state it */
+/**
+ * Returns an integer parameter of a rule.
+ * @throws Error if it is missing or not an integer
+ */
 export function count(id: string, name: string, when: RuleContext): number {
-  // What an area laid down before the rule had this number says nothing of it.
+  // An override may be older than this parameter, so fall back to the built-in value.
   const value = rule(id, when).params[name] ?? general(id).params[name]
-  if (typeof value !== 'number' || !Number.isInteger(value)) throw new Error(`${id} states no whole number ${name}`)
-  return value
-}
-
-/** A word or a test of a rule, such as `present*2>=eligible`. @throws Error when the rule does not state it */
-export function wording(id: string, name: string, when: RuleContext): string {
-  const value = rule(id, when).params[name]
-  if (typeof value !== 'string') throw new Error(`${id} states no ${name}`)
+  if (typeof value !== 'number' || !Number.isInteger(value)) throw new Error(`${id} has no integer parameter ${name}`)
   return value
 }
 
 /**
- * `1-` and eight hex digits of what the rule says (FNV-1a over source, article and parameters). It changes when and only when
- * these do; `wordingOf` finds the wording again.
+ * Returns a string parameter of a rule, such as `present*2>=eligible`.
+ * @throws Error if it is missing or not a string
+ */
+export function wording(id: string, name: string, when: RuleContext): string {
+  const value = rule(id, when).params[name]
+  if (typeof value !== 'string') throw new Error(`${id} has no string parameter ${name}`)
+  return value
+}
+
+/**
+ * Returns a rule's version id: `1-` and eight hex digits, an FNV-1a hash of source, article and parameters. Only these affect the id.
+ * `wordingOf` finds the version by its id.
  */
 export const versionOf = (id: string, when: RuleContext): string => fingerprintOf(rule(id, when))
 
-/** `versionOf` as a table, for SQL: by area (`532530`, `5325`, `53`, and '' for everywhere else), the latest first day first. The nearest area alone counts. */
+/**
+ * Returns `versionOf` as a lookup table for SQL. Keys are area prefixes (`532530`, `5325`, `53`, and '' for the default); entries are
+ * newest first. Use only the longest matching prefix.
+ */
 export function spansOf(id: string): Record<string, { from: string; version: string }[]> {
   const readings = local.get(id) ?? []
   const changes = (general(id).earlier ?? []).map(({ until }) => addDays(until, 1))
@@ -172,7 +181,7 @@ export function spansOf(id: string): Record<string, { from: string; version: str
   return Object.fromEntries(['', ...readings.map(({ area }) => area)].map((area) => [area, spansIn(area)]))
 }
 
-/** The version of a wording. */
+/** Calculates the version id of a rule object. */
 export function fingerprintOf(read: Rule): string {
   const known = versions.get(read)
   if (known !== undefined) return known
@@ -188,7 +197,7 @@ export function fingerprintOf(read: Rule): string {
 
 const versions = new WeakMap<Rule, string>()
 
-/** The wording a record was judged by, from the version it kept; undefined when nobody knows it. */
+/** Finds a rule version by the id stored in a record, or undefined if it is unknown. */
 export function wordingOf(id: string, version: string): Rule | undefined {
   const now = findRule(id)
   if (now === undefined) return undefined
@@ -197,26 +206,27 @@ export function wordingOf(id: string, version: string): Rule | undefined {
   return [now, ...before, ...laidDown].find((read) => fingerprintOf(read) === version)
 }
 
-/** Both languages, with the arithmetic and the article. */
+/** A text in Chinese and English. */
 export interface LocalizedText {
   zh: string
   en: string
 }
 
-/** A name as it stands in the middle of a sentence: “the general meeting”. */
+/** Lower-cases the first English letter, for use inside a sentence: “the general meeting”. */
 export const within = ({ zh, en }: LocalizedText): LocalizedText => ({ zh, en: `${en.charAt(0).toLowerCase()}${en.slice(1)}` })
 
-/** The same of each of these words. */
+/** Applies `within` to every label. */
 export const withinEach = <Name extends string>(words: Readonly<Record<Name, LocalizedText>>): Record<Name, LocalizedText> =>
   Object.fromEntries(Object.entries<LocalizedText>(words).map(([name, word]) => [name, within(word)])) as Record<Name, LocalizedText>
 
-/** What every verdict carries: the rule it used and the wording of it at that time. */
+/** A result's explanation, with the id and version of the rule that was applied. */
 export interface CitedVerdict {
   sentence: LocalizedText
   ruleId: string
   ruleVersion: string
 }
 
+/** Attaches the rule's id and version to a message, without adding a citation to the text. */
 export const ruled = (id: string, when: RuleContext, sentence: LocalizedText): CitedVerdict => ({
   sentence,
   ruleId: id,

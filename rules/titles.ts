@@ -1,4 +1,4 @@
-/** What the documents of rules.json are called in English: short names of our own, and no official translations. */
+/** Short English titles of the documents in rules.json. They are not official translations. */
 export const titles: Readonly<Record<string, string>> = {
   中国共产党章程: 'Party Constitution',
   '中国共产党支部工作条例（试行）': 'Regulations on the Work of Party Branches',

@@ -1,6 +1,6 @@
 /**
- * Test vectors for every runtime the rules run in: Node by vitest, a real Chromium by `web/e2e/vectors.test.ts`,
- * which bundles this very file. It asks for nothing but `test`, `test.each` and `toEqual`.
+ * Runs the test vectors in Node (vitest) and in Chromium (`web/e2e/vectors.test.ts` bundles this file). Use only `test`, `test.each` and
+ * `toEqual` here.
  */
 import { expect, test } from 'vitest'
 import { admissionDay, admissionDays, admissionVote, admissionVotes } from './membership/admission.vectors.ts'
@@ -20,12 +20,12 @@ import { letterOf, letterVectors, receiptOf, receiptVectors } from './membership
 const at = '532530'
 const when = { on: '2026-03-10', at }
 
-test('letters of introduction and their receipts', () => {
+test('letter validity and receipt deadlines match the vectors', () => {
   expect(letterVectors.map(letterOf)).toEqual(letterVectors.map(({ gives }) => gives))
   expect(receiptVectors.map(receiptOf)).toEqual(receiptVectors.map(({ gives }) => gives))
 })
 
-test.each(election.quorums)('of %i with a vote: %i to elect, %i to meet, %i to pass', (n, elect, meet, pass) => {
+test.each(election.quorums)('%i voters need %i to elect, %i to meet, %i to pass', (n, elect, meet, pass) => {
   const all = { eligible: n, present: n }
   expect([electionQuorum(all, when).need, meetingQuorum(all, when).need, committeeQuorum(all, when).need]).toEqual([elect, meet, meet])
   expect([admissionQuorum(all, when).need, resolution({ eligible: n, agree: n }, when).need]).toEqual([pass, pass])
@@ -36,21 +36,21 @@ test.each(election.quorums)('of %i with a vote: %i to elect, %i to meet, %i to p
   expect(enough(pass - 1)[2]).toEqual(false)
 })
 
-test('a fifth more candidates than seats, and at least one', () => {
+test('candidates must exceed seats by a fifth, and by at least one', () => {
   expect(election.surpluses.map(([seats]) => [seats, leastCandidates(seats, when).need])).toEqual(election.surpluses)
 })
 
-test.each(election.counts.map((vector) => [vector.name, vector] as const))('a count: %s', (_name, vector) => {
+test.each(election.counts.map((vector) => [vector.name, vector] as const))('election count: %s', (_name, vector) => {
   expect(election.countGives(vector)).toEqual(vector.gives)
 })
 
-test('who is expected at an election, when it is held, and the order of a ballot', () => {
+test('election quorums, dates and ballot order match the vectors', () => {
   expect(election.sittings.map(election.sittingGives)).toEqual(election.sittings.map((vector) => vector.slice(4)))
   expect(election.days.map(election.dayGives)).toEqual(election.days.map((vector) => vector[3]))
   expect(election.orders.map(election.orderGives)).toEqual(election.orders)
 })
 
-test('the deadlines of joining and leaving', () => {
+test('calculates admission, suspension, removal and reminder dates', () => {
   expect(talkBy('2025-01-31', at).day).toEqual('2025-02-28')
   expect(targetFrom('2025-03-10', at).day).toEqual('2026-03-10')
   expect(probationEnds('2026-06-30', at).day).toEqual('2027-06-30')
@@ -61,14 +61,18 @@ test('the deadlines of joining and leaving', () => {
   expect(remindOn('2029-05-20', { on: '2028-11-20', at }).day).toEqual('2028-11-20')
 })
 
-test.each(standingVectors)('%s since %s: from %s', (what, since, first) => {
+test.each(standingVectors)('%s counted from %s is allowed from %s', (what, since, first) => {
   expect(firstDayOf(what, since, at)).toEqual(first)
 })
-test.each(monthlyVectors)('the dues of %s with %s', (category, declared, ...is) => expect(monthlyOf(category, declared)).toEqual(is))
+test.each(monthlyVectors)('monthly dues for %s with a declared amount of %s', (category, declared, ...is) =>
+  expect(monthlyOf(category, declared)).toEqual(is),
+)
 test.each(payingVectors)('dues to pay: %s', (_name, vector) => expect(payingOf(vector)).toEqual(vector.is))
-test.each(voluntaryVectors)('%s yuan given of their own will', (given, ...is) => expect(voluntaryOf(given)).toEqual(is))
+test.each(voluntaryVectors)('destination and receipt text of a voluntary payment of %s yuan', (given, ...is) =>
+  expect(voluntaryOf(given)).toEqual(is),
+)
 
-test('the annual statistics: bands of age, and the difference to the year before', () => {
+test('age bands and the change from the previous year match the vectors', () => {
   expect(ageVectors.map(bandOf)).toEqual(ageVectors.map(({ band }) => band))
   expect(yearVectors.map(yearInWords)).toEqual(yearVectors.map(({ says }) => says))
 })
@@ -77,21 +81,24 @@ test.each(admissionDays)('admission: %s from %s is %s', (what, from, day) => {
   expect(admissionDay(what, from)).toEqual(day)
 })
 
-test.each(admissionVotes)('admission: of six %i are there, %i agree and %i have written: %s', (present, agree, written, passed) => {
-  expect(admissionVote(present, agree, written)).toEqual(passed)
-})
+test.each(admissionVotes)(
+  'admission with six voters, %i present, %i in favour and %i written opinions passes: %s',
+  (present, agree, written, passed) => {
+    expect(admissionVote(present, agree, written)).toEqual(passed)
+  },
+)
 
-test('identity numbers of nobody', () => {
+test('accepts valid identity numbers, and rejects a wrong date or check character', () => {
   const numbers = ['530000190001010002', '530000190001010010', '530628190002290025', '530000190001010003']
   expect(numbers.map((number) => checkIdentityNumber(number).ok)).toEqual([true, true, false, false])
 })
 
-test('credit codes, also where the remainder is nothing', () => {
+test('validates credit codes, including a remainder of zero', () => {
   const codes = ['91350100M000100Y43', '91110000101623741K', '115300000000000020', '91350100M000100Y44', '91350100M000100Y4']
   expect(codes.map(isCreditCode)).toEqual([true, true, true, false, false])
 })
 
-test('days are those of Asia/Shanghai, wherever the device is', () => {
+test('dates use Asia/Shanghai in any device time zone', () => {
   expect([dayOf(new Date('2026-03-31T15:59:59Z')), dayOf(new Date('2026-03-31T16:00:00Z'))]).toEqual(['2026-03-31', '2026-04-01'])
   expect(addMonths('2024-01-31', 1)).toEqual('2024-02-29')
 })
@@ -119,7 +126,7 @@ const on = (kind: string, heldOn: string, more: Partial<OnRecord> = {}): OnRecor
   ...more,
 })
 
-test('the duties of the border village in spring', () => {
+test("calculates a branch's duty states from its first-quarter records", () => {
   const record = [
     on('THEME_DAY', '2026-01-05'),
     on('THEME_DAY', '2026-02-05', { lateEntry: true }),
@@ -158,7 +165,7 @@ test.each([
     '最省事：和3月28日“三月主题党日”合开，加上这一项就行。',
   ],
   [
-    'only a committee meets, whose roster is another',
+    'only a committee meeting is planned',
     [planned('支委会', '2026-03-28', ['COMMITTEE_MEETING'])],
     '没有可以合开的活动，建议安排在3月28日召开支部党员大会。',
   ],
@@ -168,20 +175,20 @@ test.each([
     '没有可以合开的活动，建议安排在3月28日召开支部党员大会。',
   ],
   [
-    'it was called off',
+    'the theme day was cancelled',
     [planned('主题党日', '2026-03-28', ['THEME_DAY'], 'CANCELLED')],
     '没有可以合开的活动，建议安排在3月28日召开支部党员大会。',
   ],
   [
-    'it is planned already',
+    'the meeting is already planned',
     [planned('党员大会', '2026-03-30', ['GENERAL_MEETING'])],
     '已排在3月30日“党员大会”，开好、记录并确认就完成了。',
   ],
   [
-    'its record waits for the second person',
+    'the record awaits confirmation',
     [planned('党员大会', '2026-03-12', ['GENERAL_MEETING'], 'DRAFT_MINUTES')],
     '3月12日“党员大会”的记录确认后就完成了。',
   ],
-] as const)('the cheapest way when %s', (...[, gatherings, zh, today = '2026-03-24']) => {
+] as const)('suggests the easiest way to meet a duty when %s', (...[, gatherings, zh, today = '2026-03-24']) => {
   expect(wayInWords(cheapestWay({ kind: 'GENERAL_MEETING', ...march }, gatherings, today), general).zh).toEqual(zh)
 })

@@ -1,4 +1,4 @@
-/** The door for tests: what was worked out by hand, so that server and paper are asked the same as the rules. */
+/** Entry point `#rules/vectors`, for tests only. API and PDF tests use the same vectors as the rule tests. */
 export * from './membership/standing.vectors.ts'
 export { ageVectors, yearVectors } from './membership/statistics.vectors.ts'
 export { monthlyVectors, payingOn, payingVectors, voluntaryVectors } from './membership/dues.vectors.ts'

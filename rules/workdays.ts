@@ -1,4 +1,7 @@
-/** The State Council's yearly notice, and days that were changed after it. Whoever counts working days asks calendar.ts, which knows other years too. */
+/**
+ * The State Council's annual holiday notices and later changes. To count working days, use calendar.ts, which also covers unpublished
+ * years.
+ */
 import calendar from 'chinese-days'
 import changes from './calendarChanges.json' with { type: 'json' }
 import data from './calendarDays.json' with { type: 'json' }
@@ -13,15 +16,18 @@ export const holidaySchedules = (): readonly HolidaySchedule[] => [
 
 const scheduleOf = (day: string) => holidaySchedules().find(({ year }) => year === Number(day.slice(0, 4)))
 
-/** Days that were made days of rest, or of work, after their year was published. `area`: how the codes of its counties begin. */
+/** Days declared working days or days off after their year was published. `area` is a prefix of county codes. */
 export const calendarChanges = changes
 type CalendarChange = (typeof changes)[number]
 
-/** The latest that concerns this day. @param county six digits */
+/**
+ * Returns the latest change for a day.
+ * @param county six digits
+ */
 export const changeOn = (day: string, county: string): CalendarChange | undefined =>
   changes.findLast(({ area, days }) => days.includes(day) && county.startsWith(area))
 
-/** Those from the day after one to another, in their order. */
+/** Lists the changes after `since` and up to `until` inclusive, in date order. */
 export const changesBetween = (since: string, until: string, county: string): (CalendarChange & { day: string })[] =>
   [...new Set(changes.flatMap(({ days }) => days))].toSorted().flatMap((day) => {
     const change = since < day && day <= until ? changeOn(day, county) : undefined
@@ -29,8 +35,8 @@ export const changesBetween = (since: string, until: string, county: string): (C
   })
 
 /**
- * What the notice says of a day, if it names it. West of Greenwich the library keeps all its days one too early, so it is asked by the text of the day, which
- * it shifts alike, and never about the day of the week.
+ * Returns the notice's entry for a day, if any. West of Greenwich the library stores every date one day early. It shifts a date string in
+ * the same way, so pass it strings and never use its weekday.
  */
 export function noticeOn(day: string): { work: boolean; name: { zh: string; en: string } } | undefined {
   // All years are searched, the latest first: a New Year holiday can begin in December.
@@ -45,10 +51,10 @@ export function noticeOn(day: string): { work: boolean; name: { zh: string; en: 
   return zh === undefined ? undefined : { work, name: { zh, en } }
 }
 
-/** The calendar reads the day of a moment in the zone of the device, so it is given noon there: the same day in every zone. */
+/** Returns local noon. The library reads a `Date` in the device's time zone, so this gives the same day in every zone. */
 export const noonOf = (day: string) => new Date(`${day}T12:00:00`)
 
-/** Is the holiday notice of this day's year known? Without it a deadline is provisional and says so. */
+/** Returns whether the holiday notice for the day's year is known. If not, deadlines are marked provisional. */
 export function isPublished(day: string): boolean {
   if (scheduleOf(day) !== undefined) return true
   const year = day.slice(0, 4)

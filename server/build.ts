@@ -1,4 +1,4 @@
-/** Builds the pages once: again only when something they are made of has changed. */
+/** Builds the web pages, and skips the build when no input has changed. */
 import { spawn } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { existsSync } from 'node:fs'
@@ -17,7 +17,11 @@ const inputFiles = ['package.json', 'package-lock.json', 'tsconfig.json', 'serve
 const notInput = /^web\/(dist|intranet\/dist|e2e)\/|\.test\.tsx?$/
 const compressed = /\.(js|css|svg|json|webmanifest)$/
 
-/** The folder of the built pages, up to date. @throws Error with what the build said */
+/**
+ * Builds the pages if they are out of date.
+ * @returns the output folder
+ * @throws Error with Vite's output if the build fails
+ */
 export async function buildPages(zone: keyof typeof dists = 'extranet'): Promise<string> {
   const dist = dists[zone]
   const stamp = join(dist, '.stamp')
@@ -47,7 +51,7 @@ export async function listInputs(root: string): Promise<string[]> {
   return paths.filter((path) => !notInput.test(path)).sort()
 }
 
-/** In a process of its own, so that the server does not keep the builder's memory. */
+/** Runs Vite in a child process, so that its memory is freed after the build. */
 function runVite(zone: string): Promise<void> {
   return new Promise((done, fail) => {
     const child = spawn(process.execPath, [join(projectRoot, 'node_modules/vite/bin/vite.js'), 'build', 'web', '--logLevel', 'warn'], {
@@ -62,11 +66,11 @@ function runVite(zone: string): Promise<void> {
       })
     }
     child.on('error', fail)
-    child.on('close', (code) => (code === 0 ? done() : fail(new Error(`网页没有构建成功 / the pages were not built:\n${said}`))))
+    child.on('close', (code) => (code === 0 ? done() : fail(new Error(`网页没有构建成功 / building the pages failed:\n${said}`))))
   })
 }
 
-/** A Brotli twin beside each text file: what is sent to those who accept it. */
+/** Writes a `.br` copy of each text file, for browsers that accept Brotli. */
 async function compress(folder: string): Promise<void> {
   const files = (await readdir(folder, { withFileTypes: true, recursive: true }))
     .filter((entry) => entry.isFile() && compressed.test(entry.name))

@@ -1,6 +1,6 @@
 /**
- * A demo is told by what is in the database. Seen to fail: `NODE_ENV` unset or `prod` with a real database answered with anybody's code, and
- * production started on a database full of demo accounts.
+ * The database content decides whether this is a demo. Guards against showing sign-in codes for a real database when `NODE_ENV` is unset or
+ * misspelled, and against starting production on demo accounts.
  */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { createTestDatabase, type TestDatabase } from '#test-app'
@@ -34,17 +34,17 @@ const real = { ...named, SMS_URL: 'https://sms.example', KEY_FILE: '/run/keys.js
 const production = { ...real, NODE_ENV: 'production' }
 
 test.each([
-  ['a laptop, nothing set', 'empty', own, true],
-  ['a laptop, the demo is there', 'demo', own, true],
-  ['a named database, nothing else', 'empty', named, false],
-  ['a named database, the demo asked for', 'empty', { ...named, DEMO: '1' }, true],
-  ['a real one without NODE_ENV', 'real', real, false],
-  ['a real one', 'real', production, false],
-  ['a real one that is asked to show the demo', 'real', { ...real, DEMO: '1' }, 'holds real records'],
-  ['a real gateway on the demo', 'demo', real, 'holds the demo'],
-  ['production on the demo', 'demo', { ...named, KEY_FILE: '/run/keys.json', NODE_ENV: 'production' }, 'holds the demo'],
-  ['a public demo, asked for by name', 'demo', { ...named, KEY_FILE: '/run/keys.json', NODE_ENV: 'production', DEMO: '1' }, true],
-  ['the demo, asked to stay away', 'demo', { ...named, DEMO: '0' }, 'holds the demo'],
+  ['an empty database with default settings is a demo', 'empty', own, true],
+  ['demo data with default settings is a demo', 'demo', own, true],
+  ['an empty external database is not a demo', 'empty', named, false],
+  ['an empty external database with DEMO=1 is a demo', 'empty', { ...named, DEMO: '1' }, true],
+  ['real data without NODE_ENV is not a demo', 'real', real, false],
+  ['real data in production is not a demo', 'real', production, false],
+  ['real data with DEMO=1 is rejected', 'real', { ...real, DEMO: '1' }, 'holds real records'],
+  ['demo data with an SMS gateway is rejected', 'demo', real, 'holds the demo'],
+  ['demo data in production is rejected', 'demo', { ...named, KEY_FILE: '/run/keys.json', NODE_ENV: 'production' }, 'holds the demo'],
+  ['production with DEMO=1 is a demo', 'demo', { ...named, KEY_FILE: '/run/keys.json', NODE_ENV: 'production', DEMO: '1' }, true],
+  ['demo data with DEMO=0 is rejected', 'demo', { ...named, DEMO: '0' }, 'holds the demo'],
 ] as const)('%s', async (_name, place, environment, expected) => {
   const judged = isDemo(places[place]?.url ?? '', readConfig(environment))
   if (typeof expected === 'string') await expect(judged).rejects.toThrow(expected)

@@ -1,15 +1,15 @@
 /**
- * Is this house the demo? The seed leaves its people in the database, and that decides, never a guess from the environment: codes that are shown on
- * the page must not open a real person's account, and a real gateway must not serve invented people.
+ * Detects demo mode from the demo users in the database, not from the environment alone. Sign-in codes shown on the page must never open a
+ * real account, and a real SMS gateway must never send to demo users.
  */
 import { type Config, openPool, sql, transact } from '#platform'
 
 const refuse = (zh: string, en: string) => new Error(`${zh}\n${en}`)
 
 /**
+ * Returns true for a demo database, or an empty one that should be seeded with the demo.
  * @param url a migrated database
- * @returns true also for an empty database in which the demo is to be put
- * @throws Error when the settings and the database contradict each other
+ * @throws Error if the settings contradict the database
  */
 export async function isDemo(url: string, { demo: wanted, databaseUrl, smsUrl, production }: Config): Promise<boolean> {
   const pool = openPool(url, 'jobs', 1)
@@ -22,7 +22,7 @@ export async function isDemo(url: string, { demo: wanted, databaseUrl, smsUrl, p
     if (!isReal) return true
     throw refuse(
       '这个数据库里是演示数据：虚构的人用页面上显示的验证码就能登录，不能作为正式平台启动。请先用 npm run reset 删除演示数据，或用 DATA_DIR、DATABASE_URL 指定空的目录或数据库，再运行 npm run setup。',
-      'This database holds the demo: its invented people sign in with codes that the page shows. It does not start as a real platform; remove the demo with npm run reset, or name an empty DATA_DIR or DATABASE_URL, and run npm run setup.',
+      'This database holds the demo: its fictional users sign in with codes shown on the page, so it cannot be used for a real platform. Remove the demo with npm run reset, or set an empty DATA_DIR or DATABASE_URL, and run npm run setup.',
     )
   }
   if (!used) return wanted ?? (databaseUrl === undefined && !production)

@@ -1,4 +1,4 @@
-/** The house of the intranet. The extranet never loads this file, nor anything that only this file leads to (docs/adr/0042). */
+/** The intranet's module list. The extranet never loads this file or the intranet-only code that it imports (docs/adr/0042). */
 import { cadres } from '#modules/intranet/cadres'
 import { innerActs } from '#contract/portal/intranetAuditActions'
 import { intranetOperations } from '#contract/intranet'
@@ -11,13 +11,13 @@ import { modules as outer } from './modules.ts'
 import { appointments } from '#modules/intranet/appointments'
 import { addActs } from '#modules/portal/identity'
 
-/** They come after all others, in the order in which they know each other. */
+/** Intranet-only modules in dependency order. They load after all the others. */
 export const intranetModules: readonly Module[] = [cadres, appointments, servants, judging]
 
-/** Of the extranet's modules these work inside too. The others keep their tables, which stay empty, and do nothing. */
+/** Extranet modules that also run on the intranet. The others are inactive there and their tables stay empty. */
 const awake = ['areas', 'organisations', 'agencies', 'provisions', 'holidays', 'persons', 'members', 'cases', 'exchange', 'identity']
 
-/** Of the demo: what both zones must know before the first disc. */
+/** Modules whose demo data both zones need before the first exchange. */
 const seeded = ['areas', 'organisations', 'agencies']
 
 function inside(module: Module): Module {

@@ -1,4 +1,4 @@
-/** The server as it is started: it says where it is, serves the three faces under a strict policy, refuses a used port, and ends when told. */
+/** Runs the server as a process: startup output, pages and their CSP, a port in use, and shutdown. */
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
@@ -26,7 +26,7 @@ interface Started {
 
 beforeAll(async () => {
   place = await createTestDatabase()
-  // A path with spaces and Chinese, as people have them.
+  // Real users' paths contain spaces and Chinese characters.
   folder = await mkdtemp(join(tmpdir(), 'yigongli 一公里 '))
   for (const face of webApps) {
     await mkdir(join(folder, 'dist', face), { recursive: true })
@@ -75,7 +75,7 @@ function start(more: Record<string, string>): Started {
 async function waitFor(started: Started, words: string): Promise<void> {
   while (!started.said().includes(words)) {
     const ended = await Promise.race([started.ended, new Promise<'still'>((done) => setTimeout(() => done('still'), 50))])
-    if (ended !== 'still') throw new Error(`it ended with ${String(ended)}: ${started.said()}`)
+    if (ended !== 'still') throw new Error(`the server exited with ${String(ended)}: ${started.said()}`)
   }
 }
 
@@ -89,11 +89,11 @@ async function freePort(): Promise<number> {
 
 const ask = (path: string) => fetch(`http://127.0.0.1:${port}${path}`)
 
-test('it says where the three faces are', () => {
+test('prints the URLs of the three front ends', () => {
   for (const path of ['/', '/console', '/screen']) expect(server.said()).toContain(`http://localhost:${port}${path}\n`)
 })
 
-test('each face answers on its addresses, with scripts from here only and a nonce that is new each time', async () => {
+test('serves each front end with a same-origin script policy and a new nonce per request', async () => {
   for (const [path, face] of [
     ['/', 'mobile'],
     ['/meetings/some/where', 'mobile'],
@@ -112,7 +112,7 @@ test('each face answers on its addresses, with scripts from here only and a nonc
   expect(await (await ask('/')).text()).not.toBe(await (await ask('/')).text())
 })
 
-test('a file with a hash in its name is kept for ever, and what is not there is not a page', async () => {
+test('serves hashed assets as immutable, and returns 404 for missing files', async () => {
   const file = await ask('/assets/a-1234.js')
   expect(file.headers.get('cache-control')).toContain('immutable')
   expect((await ask('/assets/b-5678.js')).status).toBe(404)
@@ -121,7 +121,7 @@ test('a file with a hash in its name is kept for ever, and what is not there is 
   expect((await ask('/health')).status).toBe(200)
 })
 
-test('a second start on the same port ends at once and says what to do', { timeout: 60_000 }, async () => {
+test('a second start on the same port exits and suggests another port', { timeout: 60_000 }, async () => {
   const second = start({ PORT: String(port), DATA_DIR: join(folder, 'other') })
   expect(await second.ended).toBe(1)
   expect(second.said()).toContain(`端口 ${port} 已被占用`)
@@ -134,13 +134,13 @@ test.each<[Record<string, string>, string]>([
   [{ NODE_ENV: 'production', KEY_FILE: '' }, 'KEY_FILE'],
   [{ SMS_URL: 'not an address' }, 'SMS_URL'],
   [{ WITNESS_URL: 'https://witness.example' }, 'WITNESS_KEY'],
-])('a wrong setting %j is named', { timeout: 60_000 }, async (setting, name) => {
+])('the invalid setting %j stops the start and is named in the error', { timeout: 60_000 }, async (setting, name) => {
   const refused = start({ PORT: '0', ...setting })
   expect(await refused.ended).toBe(1)
   expect(refused.said()).toContain(name)
 })
 
-/** Processes that were started by this one. */
+/** Lists the ids of a process's children. */
 const startedBy = (pid: number | undefined): number[] =>
   execFileSync('ps', ['-A', '-o', 'pid=,ppid='], { encoding: 'utf8' })
     .split('\n')
@@ -156,7 +156,7 @@ function isAlive(pid: number): boolean {
   }
 }
 
-test('the witness beside it is started again when it ends, and ends with it however that ends', { timeout: 120_000 }, async () => {
+test('the local witness restarts after a crash, and exits when the server is killed', { timeout: 120_000 }, async () => {
   const killed = start({ PORT: String(await freePort()), DATA_DIR: join(folder, 'killed') })
   await waitFor(killed, 'Ctrl-C')
   const [first = 0] = startedBy(killed.process.pid)
@@ -168,7 +168,7 @@ test('the witness beside it is started again when it ends, and ends with it howe
   await expect.poll(() => isAlive(witness)).toBe(false)
 })
 
-test('Ctrl-C ends it, and nothing listens any more', async () => {
+test('Ctrl-C stops the server and its witness', async () => {
   const witnesses = startedBy(server.process.pid)
   expect(witnesses).toHaveLength(1)
   server.process.kill('SIGINT')

@@ -1,4 +1,4 @@
-/** `npm start`: the database, the house, the demo, the pages — and everything ended again by Ctrl-C. */
+/** `npm start`: starts the database and the app, seeds the demo and serves the pages. Ctrl-C stops everything. */
 import { createServer } from 'node:net'
 import { type Config, type App, readConfig, setClock, sql, transact, type WitnessEndpoint } from '#platform'
 import { buildPages } from './build.ts'
@@ -10,21 +10,21 @@ import { seedDemo } from './seed.ts'
 import { startWitness } from './witness.ts'
 
 const began = performance.now()
-/** What has been opened, to be closed in the other order. */
+/** Cleanup functions, run in reverse order at shutdown. */
 const open: (() => Promise<void>)[] = []
 
 async function start(): Promise<void> {
   const config = readConfig(process.env)
   setClock(config.clock)
   if (config.role !== 'worker') await refuseUsedPort(config.host, config.port)
-  // The pages are built beside the database's start; a failure of either is told once.
+  // The pages build while the database starts. A build failure is reported once, where `pages` is awaited.
   const pages = config.role === 'worker' ? Promise.resolve('') : (config.webDist ?? buildPages(config.zone))
   if (pages instanceof Promise) pages.catch(() => {})
   const url = config.databaseUrl ?? (await ownDatabase(config.dataDir))
   const app = await openYigongli(config, url, ownWitness(config))
   open.push(() => app.close())
   if (app.services.demo) {
-    say('准备演示数据，首次约需十几秒… / preparing the demo, some seconds the first time…')
+    say('准备演示数据，首次约需十几秒… / preparing the demo; the first start takes a little longer…')
     const { modules } = await loadZone(config.zone)
     await seedDemo(url, app, modules, (module, seconds) => say(`  ${module} ${seconds.toFixed(1)} s`))
   }
@@ -34,7 +34,7 @@ async function start(): Promise<void> {
     say('未设置 PUBLIC_URL，只能在本机登录 / PUBLIC_URL is not set, so people can sign in on this machine only')
   await servePages(app.http, await pages, config.zone)
   const address = await app.http.listen({ port: config.port, host: config.host })
-  // Browsers keep cookies by host, not by port: under two names one is signed in to both zones at once.
+  // Browsers scope cookies by host, not by port. Different host names let a user sign in to both zones at once.
   await introduce(app, config.zone === 'intranet' ? address : address.replace('127.0.0.1', 'localhost'), app.services.demo)
 }
 
@@ -46,7 +46,7 @@ async function ownDatabase(dataDir: string): Promise<string> {
   return server.url
 }
 
-/** Started by whoever hands the audit over, unless the configuration names a witness. */
+/** Starts a local audit witness in the process that uploads the audit log, unless an external witness is configured. */
 function ownWitness(config: Config): (() => WitnessEndpoint | undefined) | undefined {
   if (config.witness !== undefined || config.role === 'web') return undefined
   const witness = startWitness(config.dataDir)
@@ -54,7 +54,7 @@ function ownWitness(config: Config): (() => WitnessEndpoint | undefined) | undef
   return () => witness.place()
 }
 
-/** Asked before anything is started, so that a second start ends at once and says why. */
+/** Checks the port before anything else starts, so that a second instance exits at once with a clear error. */
 function refuseUsedPort(host: string, port: number): Promise<void> {
   return new Promise((done, fail) => {
     const probe = createServer()
@@ -72,11 +72,11 @@ function refuseUsedPort(host: string, port: number): Promise<void> {
   })
 }
 
-/** Where the three faces are and who may try them. */
+/** Prints the front-end URLs and the demo users. */
 async function introduce(app: App, address: string, demo: boolean): Promise<void> {
   const seconds = ((performance.now() - began) / 1000).toFixed(1)
   say(`\n一公里 Yigongli 已就绪（${seconds} 秒）/ is ready\n`)
-  if (app.services.zone === 'intranet') say(`  内网办公 console of the intranet  ${address}/console`)
+  if (app.services.zone === 'intranet') say(`  内网办公 intranet console  ${address}/console`)
   else {
     say(`  手机 phone    ${address}/`)
     say(`  办公 console  ${address}/console`)
@@ -89,7 +89,7 @@ async function introduce(app: App, address: string, demo: boolean): Promise<void
         ctx.query(sql<{ phone: string; name: string; post: string }>`select phone, name, post from identity.demo_person order by place`),
       { reads: true },
     )
-    say('\n演示人物（验证码由页面给出）/ people of the demo (the page shows the code):')
+    say('\n演示人物（验证码由页面给出）/ demo users (the page shows the sign-in code):')
     for (const { phone, name, post } of people) say(`  ${phone}  ${name}  ${post}`)
   }
   const hasTop = await transact(app.jobsPool, (ctx) => ctx.find(sql`select from organisations.organisation limit 1`), { reads: true })

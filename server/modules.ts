@@ -1,4 +1,4 @@
-/** The modules of the house, in the order in which they know each other: downwards only. A module that is not here does not exist. */
+/** Registers the extranet modules in dependency order: a module may only import those listed before it. */
 import { admission } from '#modules/membership/admission'
 import { agencies } from '#modules/directory/agencies'
 import { areas } from '#modules/directory/areas'

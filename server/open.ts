@@ -1,4 +1,4 @@
-/** Puts the house together from the configuration: modules, contract, gateways. The server, the commands and the benchmarks open it here. */
+/** Creates the app from the configuration: modules, contract and gateways. Used by the server, the CLI commands and the benchmarks. */
 import { readOpenapi } from '#contract/openapi'
 import { findPlaces } from '#modules/directory/agencies'
 import {
@@ -21,10 +21,13 @@ import { isDemo } from './demo.ts'
 import { loadZone } from './zoneModules.ts'
 import { assertZone } from './zone.ts'
 
-/** The demo shows the code and the reminders on its pages instead; the intranet has passwords and an inbox. */
+/** For the demo, which shows codes and reminders on its pages, and for the intranet, which uses passwords and the inbox. */
 const sendsNothing: SmsGateway = { send: () => Promise.resolve() }
 
-/** What a real platform cannot do without, whatever NODE_ENV says. @throws Error naming what is missing */
+/**
+ * Selects the SMS gateway.
+ * @throws Error if a real platform has no key file, regardless of NODE_ENV
+ */
 function gatewayOf({ keyFile, zone }: Config, demo: boolean): AppOptions['sms'] {
   if (demo) return sendsNothing
   if (keyFile === undefined) {
@@ -36,9 +39,9 @@ function gatewayOf({ keyFile, zone }: Config, demo: boolean): AppOptions['sms'] 
 }
 
 /**
- * Opens the house on a database; nothing listens yet.
- * @param witness where the one that was started beside it answers; default: the one the configuration names
- * @throws Error with a sentence on what to do
+ * Migrates the database and creates the app, without listening yet.
+ * @param witness returns the endpoint of a locally started audit witness; defaults to the configured one
+ * @throws Error with the remedy
  */
 export async function openYigongli(config: Config, url: string, witness?: () => WitnessEndpoint | undefined): Promise<App> {
   const { modules, operations } = await loadZone(config.zone)

@@ -32,7 +32,7 @@ async function ask<Row extends pg.QueryResultRow>(url: string, query: string): P
   }
 }
 
-/** Another process that has the folder, and the address it prints. */
+/** Starts PostgreSQL for the data folder from another process, and returns that process and the URL. */
 async function startElsewhere(): Promise<{ process: ChildProcess; url: string }> {
   const script = `import { startPostgres } from ${JSON.stringify(fileURLToPath(new URL('./postgres.ts', import.meta.url)))}
     console.log((await startPostgres({ dataDir: process.argv[1], durable: false, sharedBuffers: '16MB' })).url)
@@ -47,7 +47,7 @@ async function killed(child: ChildProcess): Promise<void> {
   await once(child, 'exit')
 }
 
-test('what was written is there after a stop and a start, on the same port, in a path with spaces', async () => {
+test('data and port survive a restart, in a path with spaces', async () => {
   const first = await start()
   await ask(first.url, 'create table kept (word text)')
   await ask(first.url, `insert into kept values ('一公里')`)
@@ -59,7 +59,7 @@ test('what was written is there after a stop and a start, on the same port, in a
   await second.stop()
 })
 
-test('the database is UTF-8, ordered by code point, in Shanghai time, and asks for a password that only its owner can read', async () => {
+test('the database uses UTF-8, code point order and Shanghai time, and needs a password from a private file', async () => {
   const server = await start()
   const [row] = await ask<Record<string, string>>(
     server.url,
@@ -73,7 +73,7 @@ test('the database is UTF-8, ordered by code point, in Shanghai time, and asks f
   await server.stop()
 })
 
-test('a second process on the same folder is refused with a sentence, and the first goes on', async () => {
+test('a folder in use cannot be started again or removed, and its server keeps running', async () => {
   const server = await start()
   await expect(start()).rejects.toThrow('正被另一个进程')
   await expect(removeDatabase(dataDir)).rejects.toThrow('in use by process')
@@ -81,7 +81,7 @@ test('a second process on the same folder is refused with a sentence, and the fi
   await server.stop()
 })
 
-test('PostgreSQL ends with a process that was killed, and what it had committed is there', async () => {
+test('PostgreSQL stops when its parent is killed, and committed data survives', async () => {
   const elsewhere = await startElsewhere()
   await ask(elsewhere.url, 'create table kept (n integer)')
   await killed(elsewhere.process)
@@ -100,7 +100,7 @@ test('PostgreSQL ends with a process that was killed, and what it had committed 
   await next.stop()
 })
 
-test('a database left half made is made anew', async () => {
+test('a partly initialised cluster is recreated', async () => {
   await (await start()).stop()
   const folder = join(dataDir, 'postgres')
   await rename(join(folder, 'cluster'), join(folder, 'cluster.half'))
@@ -110,14 +110,14 @@ test('a database left half made is made anew', async () => {
   await server.stop()
 })
 
-test('files of another version are left alone, and the message names both and the way out', async () => {
+test('a cluster of another version is rejected with both versions and the remedy', async () => {
   await (await start()).stop()
   await rm(join(dataDir, 'postgres', 'cluster', 'PG_VERSION'))
   await expect(start()).rejects.toThrow(/npm run reset[\s\S]*PostgreSQL \?[\s\S]*18/)
   await expect(readFile(join(dataDir, 'owner.json'))).rejects.toThrow('ENOENT')
 })
 
-test('programs that are installed go before those of the packages, unless they are of another version', async () => {
+test('installed binaries are preferred to bundled ones if their major version matches', async () => {
   const real = await findPrograms(unprivileged())
   const [older, same] = [join(outside, '15'), join(outside, '18')]
   for (const folder of [older, same]) {
@@ -127,12 +127,12 @@ test('programs that are installed go before those of the packages, unless they a
   await rm(join(older, 'postgres'))
   await writeFile(join(older, 'postgres'), '#!/bin/sh\necho "postgres (PostgreSQL) ${CHOSEN:-15}.4"', { mode: 0o755 })
   onTestFinished(() => void vi.unstubAllEnvs())
-  // PostgreSQL is started without our environment, so it is asked without it.
+  // PostgreSQL starts without our environment, so the version check must run without it too.
   vi.stubEnv('CHOSEN', '18')
   vi.stubEnv('PATH', [older, same, process.env['PATH']].join(delimiter))
   expect((await findPrograms(unprivileged())).postgres).toBe(join(same, 'postgres'))
   await (await start()).stop()
-  // Most machines have none, and those of the packages read the same files.
+  // Without a matching installation, the bundled binaries must read the same files.
   vi.stubEnv('PATH', [older, '/usr/bin', '/bin'].join(delimiter))
   await (await start()).stop()
 })

@@ -1,4 +1,4 @@
-/** PostgreSQL without setting it up: the programs are the machine's or come with the packages, the files live under the data folder. */
+/** Runs PostgreSQL without manual setup, from installed or bundled binaries, with its files in the data folder. */
 import { spawn } from 'node:child_process'
 import { randomBytes } from 'node:crypto'
 import { existsSync } from 'node:fs'
@@ -29,7 +29,7 @@ const database = 'yigongli'
 const Remembered = z.object({ port: z.number().int().min(1).max(65535) })
 
 export interface PostgresOptions {
-  /** Folder for everything kept; made if missing. One process at a time. */
+  /** The data folder, created if missing. Only one process may use it at a time. */
   dataDir: string
   /** TCP port on 127.0.0.1. Default: the one used last, otherwise a free one. */
   port?: number
@@ -40,16 +40,16 @@ export interface PostgresOptions {
 }
 
 export interface RunningPostgres {
-  /** Connection of the owner of the database, `postgres://…@127.0.0.1:…/yigongli`. */
+  /** The database owner's connection URL, `postgres://…@127.0.0.1:…/yigongli`. */
   url: string
   /** Stops the server; everything committed is kept. Safe to call twice. */
   stop(): Promise<void>
 }
 
 /**
- * Starts PostgreSQL for a data folder and makes its database `yigongli` (UTF-8, order by code point, Asia/Shanghai).
- * It listens on 127.0.0.1 only, and ends with this process however that ends.
- * @throws Error with a sentence on what to do: folder in use, foreign files, another version, no programs for this machine
+ * Starts PostgreSQL for a data folder and creates the database `yigongli` (UTF-8, code point order, Asia/Shanghai). The server listens only
+ * on 127.0.0.1, and stops when this process exits or is killed.
+ * @throws Error with the remedy if the folder is in use, has unknown files or another version, or there are no binaries for this machine
  */
 export async function startPostgres(options: PostgresOptions): Promise<RunningPostgres> {
   const dataDir = resolve(options.dataDir)
@@ -93,8 +93,8 @@ export async function startPostgres(options: PostgresOptions): Promise<RunningPo
 }
 
 /**
- * The database of an installation, for a command beside the platform: the one it is configured with, the one a running platform has started, or
- * one that is started now and stopped again.
+ * Returns the database for a CLI command: the configured one, the one that a running platform started, or else a newly started one. `stop`
+ * only stops a newly started one.
  */
 export async function useDatabase({
   databaseUrl,
@@ -111,9 +111,9 @@ export async function useDatabase({
 }
 
 /**
- * Removes a data folder with its database.
- * @returns false when there was nothing
- * @throws Error when a process uses the folder, or it holds files that are not ours
+ * Deletes a data folder and its database.
+ * @returns false if the folder does not exist
+ * @throws Error if the folder is in use or is not a Yigongli data folder
  */
 export async function removeDatabase(folder: string): Promise<boolean> {
   const dataDir = resolve(folder)
@@ -148,7 +148,7 @@ async function ensurePassword(dataDir: string): Promise<string> {
   return password
 }
 
-/** Makes the database files beside their place and moves them there when complete, so that half of them are never taken for all. */
+/** Runs initdb in a temporary folder and then renames it, so that a partial cluster is never used. */
 async function ensureCluster(on: {
   folder: string
   cluster: string
@@ -161,7 +161,7 @@ async function ensureCluster(on: {
     const found = (await readFile(join(cluster, 'PG_VERSION'), 'utf8').catch(() => '')).trim()
     if (found === major) return
     throw new Error(
-      `${cluster} 是 PostgreSQL ${found || '?'} 的数据，本程序带的是 ${major}，请先用旧版导出 / holds data of PostgreSQL ${found || '?'}, this program brings ${major}; export with the old version first`,
+      `${cluster} 是 PostgreSQL ${found || '?'} 的数据，本程序带的是 ${major}，请先用旧版导出 / holds data of PostgreSQL ${found || '?'}, but this program uses ${major}; export with the old version first`,
     )
   }
   const half = join(folder, 'cluster.half')
@@ -200,7 +200,7 @@ function settingsFor(options: PostgresOptions, port: number): Record<string, str
     port: String(port),
     listen_addresses: '127.0.0.1',
     unix_socket_directories: '',
-    // A house takes up to 35, and tests put up four or five at once.
+    // One app uses up to 35 connections, and tests run four or five apps at once.
     max_connections: options.durable === false ? '300' : '100',
     shared_buffers: options.sharedBuffers ?? `${megabytes}MB`,
     fsync: durable,
@@ -209,7 +209,7 @@ function settingsFor(options: PostgresOptions, port: number): Record<string, str
     wal_compression: 'on',
     max_wal_size: '4GB',
     checkpoint_timeout: '30min',
-    // Tidying up goes on beside the work of two processors, one table at a time and without haste.
+    // Throttle autovacuum, because it shares two CPU cores with requests.
     autovacuum_max_workers: '1',
     autovacuum_vacuum_cost_delay: '10ms',
     random_page_cost: '1.1',

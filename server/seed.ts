@@ -1,9 +1,9 @@
-/** The demo: each module puts its part, in their order, all in one transaction, so that half a demo is never found. */
+/** Seeds the demo module by module in one transaction, so that a partial demo is never visible. */
 import { type Context, countAsRead, type App, type Module, openPool, sql, transact, withHooks } from '#platform'
 
 /**
- * For this transaction only: a small sample is enough for the planner (autovacuum takes a large one later), and references between rows
- * are not looked up one by one where the owner may say so; `demo.test.ts` checks every one of them over the whole demo.
+ * Speeds up this transaction. ANALYZE uses a small sample (autovacuum takes a full one later), and a superuser skips foreign key checks.
+ * `demo.test.ts` verifies all foreign keys of the demo.
  */
 async function hurry(ctx: Context): Promise<void> {
   await ctx.query(sql`set local default_statistics_target = 10`)
@@ -12,9 +12,8 @@ async function hurry(ctx: Context): Promise<void> {
 }
 
 /**
- * Puts the demo into an empty database.
- * @param says called after each part with the seconds it took, for a line on the console
- * @returns false when there already was something
+ * Seeds an empty database with the demo, and reports each module's duration in seconds to the callback.
+ * @returns false if the database already has data
  */
 export async function seedDemo(
   url: string,
@@ -22,7 +21,7 @@ export async function seedDemo(
   modules: readonly Module[],
   says: (module: string, seconds: number) => void,
 ): Promise<boolean> {
-  // As the owner: the planner must know the new rows before the next part reads them, and only the owner may tell it.
+  // Connect as the owner, who alone may run ANALYZE. Each module needs statistics for the rows of the previous ones.
   const pool = withHooks(openPool(url, 'owner', 1, 300_000), app.services.hooks)
   try {
     return await transact(
@@ -32,7 +31,7 @@ export async function seedDemo(
         await hurry(ctx)
         const { there } = await ctx.get(sql<{ there: boolean }>`select exists (select from areas.area) as there`)
         if (there) return false
-        // What the demo writes is in what it fills the projections with.
+        // The seeds fill the projections directly, so their events must not be processed again.
         await countAsRead(ctx, app.projections)
         for (const module of modules) {
           if (module.seed === undefined) continue

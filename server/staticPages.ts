@@ -1,14 +1,17 @@
-/** Serves the built pages: phone at `/`, `/console`, `/screen`, and `/verify` for whoever checks a pass. Scripts and styles only from here; a page's nonce is new each time. */
+/**
+ * Serves the built front ends: the mobile app at `/`, `/console`, `/screen`, and `/verify` for checking passes. The CSP allows only
+ * same-origin scripts and styles, with a new nonce per response.
+ */
 import { randomBytes } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import fastifyStatic from '@fastify/static'
 import type { Config, App } from '#platform'
 
-/** Each a folder of the build; the first is at `/`, the others at their name. */
+/** The build's folders. The first is served at `/`, the others under their name. */
 export const webApps = ['mobile', 'console', 'screen', 'verify'] as const
 
-/** Paths that belong to machines; a wrong one is not found rather than a page. */
+/** API and asset paths. An unknown one returns 404 instead of a page. */
 export const notPages = /^\/(api|assets|health|ready|metrics|open311|open-data|feeds)(\/|$)/
 
 const policy = (nonce: string) =>
@@ -27,7 +30,7 @@ const policy = (nonce: string) =>
     "frame-ancestors 'none'",
   ].join('; ')
 
-/** `connect-src 'self'` lets the WebSocket of video rooms pass, and to share a screen is allowed to one's own pages without a word here. */
+/** `connect-src 'self'` also covers the video WebSocket. Screen sharing is allowed for the same origin by default. */
 export const pageHeaders = (nonce: string): Record<string, string> => ({
   'content-security-policy': policy(nonce),
   'x-content-type-options': 'nosniff',
@@ -48,7 +51,7 @@ export async function servePages(http: App['http'], dist: string, zone: Config['
     globIgnore: ['**/*.html', 'manifest.json', '**/*.br', '.*'],
     setHeaders(reply, path) {
       void reply.header('x-content-type-options', 'nosniff')
-      // A file with a hash in its name never changes; the others are asked for again each time.
+      // Assets have a content hash in their name and never change. Other files are revalidated on each request.
       void reply.header('cache-control', path.includes('/assets/') ? 'public, max-age=31536000, immutable' : 'no-cache')
     },
   })
@@ -59,14 +62,14 @@ export async function servePages(http: App['http'], dist: string, zone: Config['
       return { html: html.replace('__NONCE__', nonce), nonce }
     }
   }
-  // The intranet has a console and nothing else.
+  // The intranet has only the console.
   const phone = zone === 'intranet' ? undefined : page(webApps[0])
   const others = new Map<string | undefined, typeof phone>(
     zone === 'intranet' ? [['console', page('intranet')]] : webApps.slice(1).map((face) => [face, page(face)]),
   )
   http.get('/*', (request, reply) => {
     const path = request.url.split('?')[0] ?? '/'
-    // The dot of `/services/life.birth` is part of a code, and names no file.
+    // The dot in `/services/life.birth` is part of a service code, not a file extension.
     if (notPages.test(path) || /^(?!\/services\/).*\.[a-z0-9]{1,12}$/i.test(path)) return reply.callNotFound()
     const face = others.get(path.split('/')[1]) ?? phone
     if (face === undefined) return reply.redirect('/console')

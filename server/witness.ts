@@ -1,4 +1,4 @@
-/** The witness of an installation that names none: a process beside the platform, with a folder of its own under the data folder. */
+/** Runs a local audit witness when no external one is configured. It is a child process with its own folder inside the data folder. */
 import { type ChildProcess, fork } from 'node:child_process'
 import { once } from 'node:events'
 import { setTimeout as pause } from 'node:timers/promises'
@@ -12,16 +12,14 @@ const firstPauseMilliseconds = 500
 const longestPauseMilliseconds = 60_000
 
 export interface StartedWitness {
-  /** Where it answers; undefined while it starts. */
+  /** Returns its endpoint, or undefined while it starts. */
   place(): WitnessEndpoint | undefined
-  /** Resolves when it answers or has ended. */
+  /** Resolves when it is listening or has exited. */
   ready: Promise<unknown>
   stop(): Promise<void>
 }
 
-/**
- * Starts the witness, and again when it ends by itself. It ends with this process, however that ends: it notices that the channel between them is closed.
- */
+/** Starts the witness and restarts it after a crash. It exits when the IPC channel closes, so it never outlives this process. */
 export function startWitness(dataDir: string): StartedWitness {
   let stopping = false
   let place: WitnessEndpoint | undefined

@@ -1,4 +1,4 @@
-/** A real intranet as its operator sets it up: the first person gets in without a text message, nothing can leave, and the database knows what it is. */
+/** A non-demo intranet: sign-in without SMS, no outgoing messages, and a database tied to its zone. */
 import { randomUUID } from 'node:crypto'
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -36,7 +36,7 @@ afterAll(async () => {
   await rm(folder, { recursive: true, force: true })
 })
 
-test('no code, text message or push leaves, and the only way in cannot be given up', async () => {
+test('rejects sign-in codes, SMS, push and removing the password', async () => {
   const push = { endpoint: 'https://fcm.googleapis.com/fcm/send/a', keys: { p256dh: 'B'.repeat(87), auth: 'a'.repeat(22) } }
   const refusals = [
     await new Person(inner.app).refusal(requestCode, { body: { phone } }),
@@ -48,7 +48,7 @@ test('no code, text message or push leaves, and the only way in cannot be given 
   expect(() => readConfig({ ZONE: 'intranet', SMS_URL: 'https://sms.example/' })).toThrow('请去掉 SMS_URL')
 })
 
-test('a password that is handed out opens the account, ends its sessions, and is on record', async () => {
+test('an operator-issued password signs the user in, revokes old sessions and is audited', async () => {
   const password = (await handOutPassword(inner, phone)).split(' ').at(-1)
   expect((await officer.refusal(listNotifications, { query: {} })).status).toBe(401)
   const me = await new Person(inner.app).call(signIn, { body: { phone, password, deviceId: randomUUID() } })
@@ -62,6 +62,6 @@ test('a password that is handed out opens the account, ends its sessions, and is
   await expect(handOutPassword(inner, '19700000002')).rejects.toThrow('还没有账号')
 })
 
-test('its database does not start as an extranet', async () => {
+test('an intranet database cannot be started as an extranet', async () => {
   await expect(openYigongli(readConfig({ ...settings, SMS_URL: 'http://127.0.0.1:9/' }), place.url)).rejects.toThrow('这是内网的数据库')
 })

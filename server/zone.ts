@@ -1,4 +1,7 @@
-/** A database remembers its zone. Checked before migrating: one start with the wrong setting would create the intranet's tables outside. */
+/**
+ * Each database stores its zone. It is checked before migrating, because one start with the wrong ZONE would create intranet tables on the
+ * extranet.
+ */
 import pg from 'pg'
 import type { Config } from '#platform'
 
@@ -14,7 +17,7 @@ export async function assertZone(url: string, zone: Zone): Promise<void> {
   const client = new pg.Client({ connectionString: url })
   await client.connect()
   try {
-    // The lock of migrations: several processes may start at once.
+    // Take the migration lock, because several processes may start at once.
     await client.query('select pg_advisory_lock(7164021)')
     const actual = await findZone(client)
     if (actual === undefined) {
@@ -23,7 +26,7 @@ export async function assertZone(url: string, zone: Zone): Promise<void> {
     } else if (actual !== zone) {
       throw new Error(
         `这是${names[actual]}的数据库，不能作为${names[zone]}启动。请设置 ZONE=${actual}，或换一个空的数据库。\n` +
-          `This is the database of an ${actual}; it does not start as an ${zone}. Set ZONE=${actual}, or name an empty database.`,
+          `This is the database of an ${actual}; it cannot start as an ${zone}. Set ZONE=${actual}, or name an empty database.`,
       )
     }
   } finally {

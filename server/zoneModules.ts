@@ -1,4 +1,4 @@
-/** What a zone is made of. The one place from which the intranet's code is reached, and only when that zone is asked for. */
+/** Loads a zone's modules and operations. This is the only import of intranet code, and it runs only for that zone. */
 import { operations } from '#contract'
 import type { Config, AppOptions } from '#platform'
 import { modules } from './modules.ts'

@@ -1,6 +1,6 @@
 /**
- * `npm start -- --zones`: a demo of both networks beside each other. Each is the ordinary server in a process of its own, with its own port, data
- * folder, database and keys. When one ends, so does the other.
+ * `npm start -- --zones`: runs the extranet and intranet demos side by side. Each is a normal server process with its own port, data
+ * folder, database and keys. When one exits, the other is stopped.
  */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
@@ -18,21 +18,21 @@ const otherOf = { extranet: 'intranet', intranet: 'extranet' } as const
 /** Settings that would give both the same database, keys or address. */
 const ofOne = ['ZONE', 'DATABASE_URL', 'KEY_FILE', 'PUBLIC_URL', 'VIDEO_PORT', 'SMS_URL', 'WITNESS_URL', 'WEB_DIST']
 
-/** Where the demo of both keeps each. */
+/** Returns each zone's data folder. */
 export const foldersOfZones = ({ DATA_DIR: folder }: NodeJS.ProcessEnv) => ({
   extranet: join(folder || '.zones', 'extranet'),
   intranet: join(folder || '.zones', 'intranet'),
 })
 
-/** @returns once it is ready: the last line of its greeting names Ctrl-C */
+/** Starts one zone. Resolves when it prints the last line of its startup banner, which begins with Ctrl-C. */
 function start(zone: Zone, port: number, started: ChildProcess[]): Promise<void> {
   const folders = foldersOfZones(process.env)
-  // Each reads a folder of its own, into which the other writes.
+  // Each zone reads its own inbox folder, to which the other writes.
   const between = { EXCHANGE_IN: join(folders[zone], 'arriving'), EXCHANGE_OUT: join(folders[otherOf[zone]], 'arriving') }
   const child = spawn(process.execPath, [...process.execArgv, fileURLToPath(new URL('./main.ts', import.meta.url))], {
     env: { ...process.env, ...between, ZONE: zone, PORT: String(port), DATA_DIR: folders[zone], DEMO: '1' },
     stdio: ['ignore', 'pipe', 'pipe'],
-    // In a group of its own: Ctrl-C reaches it once, from here. Twice would end it without closing its database.
+    // A separate process group, so that it gets only one signal, from here. A second signal would end it without stopping its database.
     detached: process.platform !== 'win32',
   })
   started.push(child)
@@ -54,14 +54,14 @@ async function pairBoth(): Promise<void> {
     const other = otherOf[zone]
     await transact(pool, (ctx) => pairDemo(ctx, other, readSecrets(undefined, folders[other]))).finally(() => pool.end())
   }
-  console.log('两个网已配对：批准的交换包会自己送到对方 / the zones are paired: a package that is approved reaches the other by itself')
+  console.log('两个网已配对：批准的交换包会自己送到对方 / the zones are paired: approved packages are delivered automatically')
 }
 
 async function startBoth(): Promise<void> {
   const shared = ofOne.filter((name) => process.env[name])
   if (shared.length > 0)
     throw new Error(
-      `--zones 是两个网的演示，各用各的设置：请去掉 ${shared.join('、')} / is a demo of two networks, each with its own settings: unset these`,
+      `--zones 是两个网的演示，各用各的设置：请去掉 ${shared.join('、')} / --zones gives each zone its own settings: unset these variables`,
     )
   const { port } = readConfig(process.env)
   const both: ChildProcess[] = []

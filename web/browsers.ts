@@ -1,8 +1,8 @@
 /**
- * The oldest browsers the pages run in, said here and nowhere else. The build compiles scripts and styles for them, `npm run check` refuses what they
- * do not know and a README that names others (server/test/browsers.ts), and whoever comes with an older one is told.
+ * The minimum supported browser versions, defined only here. The build targets them. `npm run check` rejects features they lack and a
+ * README that lists other versions (server/test/browsers.ts). Users of older browsers see a warning.
  */
 export const oldest = { chrome: 90, safari: 16.4 } as const
 
-/** As people call them. */
+/** Display names of the minimum browser versions. */
 export const oldestNames: readonly string[] = [`Chrome ${oldest.chrome}`, `Safari ${oldest.safari}`]

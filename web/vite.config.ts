@@ -1,4 +1,7 @@
-/** Three faces and a public page over one shared part. Built once, served by the server as files; nothing is fetched from elsewhere. */
+/**
+ * Builds the three apps and the public verification page from shared code. The server serves the output as static files, with no external
+ * resources.
+ */
 import { fileURLToPath } from 'node:url'
 import react from '@vitejs/plugin-react'
 import { defineConfig, parseSync, type Plugin } from 'vite'
@@ -31,13 +34,13 @@ const styleNonce: Plugin = {
   },
 }
 
-/** What a page needs of an operation to call it. The rest of the promise, its schemas above all, is kept by the server. */
+/** The operation properties that a page needs to make a call. The rest, especially the schemas, is used only by the server. */
 const called = new Set(['id', 'method', 'path', 'offline', 'stream', 'root', 'nameless'])
 const schemas = new Set(['params', 'query', 'body', 'returns'])
 
 /**
- * Leaves out of the contract what no page asks, so that schemas and the library that checks them are neither fetched nor built in a browser:
- * operations keep what a call needs, and declaring anything has no effect of its own.
+ * Strips the contract for the browser, so that schemas and their validation library are neither downloaded nor constructed. Operations keep
+ * only what a call needs, and all declarations are marked pure.
  */
 const promises: Plugin = {
   name: 'promises',
@@ -53,7 +56,7 @@ const promises: Plugin = {
         if (declaration?.type !== 'VariableDeclaration') continue
         for (const { init: whole } of declaration.declarations) {
           const init = whole?.type === 'TSAsExpression' ? whole.expression : whole
-          // Fields that several schemas share stand in an object of their own.
+          // Include object literals, which hold fields shared by several schemas.
           if (init?.type !== 'CallExpression' && init?.type !== 'ObjectExpression') continue
           changes.push([init.start, init.start, '/* @__PURE__ */ (() => ('])
           const [declared] = init.type === 'CallExpression' ? init.arguments : []
@@ -64,12 +67,12 @@ const promises: Plugin = {
             declared?.type === 'ObjectExpression'
           )
             for (const part of declared.properties) {
-              // What it takes over from another operation has been left out there.
+              // A spread from another operation has already been stripped there.
               if (part.type !== 'Property') continue
               const named = part.key.type === 'Identifier' ? part.key.name : ''
               if (!called.has(named)) changes.push([part.start, part.end, '...{}'])
             }
-          // What several operations take over keeps no schema either.
+          // Also strip schemas from objects that several operations spread.
           if (init.type === 'ObjectExpression')
             for (const part of init.properties)
               if (
@@ -88,7 +91,10 @@ const promises: Plugin = {
   },
 }
 
-/** What stands on each page until its face is there: seen when that takes long, and for good in a browser that cannot read its scripts. */
+/**
+ * Inlines a placeholder that stays until the app starts. Users see it on a slow network, and permanently if the browser cannot parse the
+ * scripts.
+ */
 const opening: Plugin = {
   name: 'opening',
   transformIndexHtml: (html) =>
@@ -103,21 +109,21 @@ const opening: Plugin = {
     ),
 }
 
-/** The service workers: the file of each, the page it keeps, that page's address, and what else it keeps beside scripts and styles. */
+/** The service workers: output file, cached page, the page's URL, and other cached files besides scripts and styles. */
 const workers = [
   { file: 'sw.js', page: 'mobile', address: '/', icons: ['icon.svg', 'icon-192.png', 'yigongli.webmanifest'] },
   { file: 'verify-sw.js', page: 'verify', address: '/verify', icons: ['icon.svg'] },
   { file: 'console-sw.js', page: 'console', address: '/console', icons: ['icon.svg'] },
 ] as const
 
-/** Writes into each service worker what its shell is: the page and every script and style it may open. */
+/** Injects each service worker's precache list: its page and every script and style that the page may load. */
 const shell: Plugin = {
   name: 'shell',
-  // After all others, which still take out chunks that hold nothing but a style.
+  // Run last, because other plugins still remove CSS-only chunks.
   enforce: 'post',
   generateBundle(_options, bundle) {
     const chunks = Object.values(bundle).filter((part) => part.type === 'chunk')
-    // The console's is the same code as that of the page that checks passes.
+    // The console's worker uses the same code as the verification page's.
     const plain = chunks.find(({ fileName }) => fileName === 'verify-sw.js')?.code ?? ''
     for (const { file, page, address, icons } of workers) {
       const worker = chunks.find(({ fileName }) => fileName === file)
@@ -140,14 +146,14 @@ const shell: Plugin = {
   },
 }
 
-/** The contract without its larger parts that a phone's first page never calls. */
+/** Matches the contract files, except the large ones that the phone's first page never uses. */
 const ofFirstVisit =
   /[\\/]contract[\\/](?![\w-]+[\\/](?:exchange|appraisals|queue|audit|partners|talents|dispatch|agencies|reports|rooms|hybrid|stations|certificates|participations|passes|admission|dues|elections|transfers|assessments|facts|schemes|panels|results|statistics|sessions|national))/
 
-/** Entries whose files have names for ever: a browser asks for its service worker by name. */
+/** Entries with fixed file names, because a browser fetches its service worker by name. */
 const workerNames: Record<string, string> = { sw: 'sw.js', verifySw: 'verify-sw.js' }
 
-/** The intranet has a build of its own, so that none of its pages is in the other. */
+/** The intranet has a separate build, so that the extranet bundle contains none of its pages. */
 const isIntranet = process.env['ZONE'] === 'intranet'
 
 export default defineConfig({
@@ -176,11 +182,11 @@ export default defineConfig({
           },
       output: {
         entryFileNames: ({ name }) => workerNames[name] ?? 'assets/[name]-[hash].js',
-        // What a page needs of the contract is little: in a file for each of its parts it would be 17 requests more for a phone.
-        // What 今天 does not need comes with the pages that do.
+        // Bundle the small contract files together, which saves a phone 17 requests. Parts that 今天 does not need load with their own
+        // pages.
         codeSplitting: { groups: [{ name: 'contract', test: ofFirstVisit }] },
       },
-      // Importing a rule, the calendar or the pass has no effect of its own, so that a page brings only what it asks.
+      // The rules, calendar and pass modules have no side effects, so each page includes only what it uses.
       treeshake: {
         moduleSideEffects: [{ test: /\/rules\/|\/chinese-days\/|\/pass\/[^/]+\.ts$/, sideEffects: false }],
       },

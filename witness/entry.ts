@@ -1,27 +1,29 @@
 /**
- * The journal as bytes. Every entry has 64 of them, so the place of an entry in the file is its number.
+ * The journal's binary format. Every entry is 64 bytes, so an entry's position in the file is its number. Sizes below are in bytes.
  *
- * A row: transaction 8 · id 16 · written at 8 · SHA-256 of what the row says 32.
- * A mark ends each portion: 0 (8) · 1 when it came ahead of its order, otherwise 0 (1) · the entry after which the platform went on 7 · everything older was
- * handed over 8 · received at 8 · hash 32.
- * The hash is SHA-256 over all bytes since the mark before, that one included, up to the hash itself: so each mark stands for everything before it.
+ * Row: transaction (8), id (16), write time (8), SHA-256 of the audit row's content (32).
+ * Mark, the checkpoint that ends each batch: zeros (8), `isAhead` as 1 or 0 (1), `goesOnAfter` (7), `completeUntil` (8), `receivedAt` (8),
+ * hash (32).
  *
- * Numbers are big-endian, moments are milliseconds since 1970. The first 24 bytes of rows sort them in the order of commits.
+ * A mark's hash is SHA-256 over all bytes from the start of the previous mark up to the hash itself. The marks form a hash chain, so each
+ * covers the whole journal before it.
+ *
+ * Numbers are big-endian; times are milliseconds since 1970. The first 24 bytes of rows sort them in commit order.
  */
 import { createHash, hash } from 'node:crypto'
 
 export const entryBytes = 64
 const placeBytes = 24
 const hashAt = 32
-/** No number of an entry is so long that it needs this byte. */
+/** Offset of the `isAhead` flag. It uses the top byte of `goesOnAfter`, which no entry number is large enough to need. */
 const aheadAt = 8
-/** Rows in one portion at most. */
+/** Maximum rows per batch. */
 export const mostRows = 8192
 
 export interface Row {
-  /** The first 32 bytes of the entry, hexadecimal: transaction, id and when the row says it was written. */
+  /** The entry's first 32 bytes in hex: transaction, id and the row's write time. */
   head: string
-  /** Everything the row says, as one text. */
+  /** The audit row's full content as one string. */
   said: string
 }
 
@@ -31,15 +33,15 @@ export function encodeRows(rows: readonly Row[]): Buffer {
   return bytes
 }
 
-/** What a mark says beside its hash. */
+/** A checkpoint's fields, apart from its hash. */
 export interface Mark {
-  /** The last entry whose row the platform still had: less than the number before the portion when rows had gone at the end. */
+  /** The last entry whose row the platform still had. Lower than the entry before this batch if the latest rows were lost. */
   goesOnAfter: number
-  /** Rows written before were handed over by then, by the platform's clock. */
+  /** All rows written before this time, by the platform's clock, have been uploaded. */
   completeUntil: number
   /** By the clock of the witness. */
   receivedAt: number
-  /** These rows came ahead of the order of commits, since a transaction before them was still open; they come once more when it has ended. */
+  /** True if the rows were sent out of commit order because an older transaction was still open. They are sent again after it ends. */
   isAhead: boolean
 }
 
@@ -53,7 +55,7 @@ export function encodeMark(mark: Mark, previous: Buffer, rows: Buffer): Buffer {
   return bytes
 }
 
-/** One entry of the journal, read where it stands. */
+/** A view of one journal entry in a buffer, without copying. */
 export class Entry {
   readonly bytes: Buffer
   constructor(entries: Buffer, index: number) {
@@ -66,7 +68,7 @@ export class Entry {
 
   get mark(): Mark {
     return {
-      // The lower six of its seven bytes, which are more than any file has entries.
+      // Reads the lower six of the seven bytes, which is enough for any journal.
       goesOnAfter: this.bytes.readUIntBE(aheadAt + 2, 6),
       completeUntil: this.#number(16),
       receivedAt: this.#number(placeBytes),
@@ -87,7 +89,7 @@ export class Entry {
     return this.#number(placeBytes)
   }
 
-  /** Sorts rows in the order of commits. */
+  /** The key that sorts rows in commit order. */
   get place(): Buffer {
     return this.bytes.subarray(0, placeBytes)
   }
@@ -107,6 +109,9 @@ const sealOf = (parts: readonly Buffer[]): Buffer => {
   return sum.digest()
 }
 
-/** Does this mark stand for the rows before it? @param previous the mark before them, empty at the beginning */
+/**
+ * Checks that a mark's hash matches the rows before it.
+ * @param previous the preceding mark; empty for the first batch
+ */
 export const isSealed = (previous: Buffer, rows: Buffer, mark: Entry): boolean =>
   sealOf([previous, rows, mark.bytes.subarray(0, hashAt)]).equals(mark.hash)

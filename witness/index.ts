@@ -1,6 +1,6 @@
 /**
- * The witness's door: what the platform and whoever verifies need to know of the journal. It imports nothing of the house, and beside Node nothing
- * at all: whoever keeps it can read it whole.
+ * Entry point of the external audit witness, for the platform and for verifiers. The package imports only Node built-ins, so that its
+ * operator can review all of its code.
  */
 export { encodeRows, Entry, entryBytes, isSealed, mostRows, type Row } from './entry.ts'
 export { isSigned, toSign } from './keys.ts'

@@ -1,7 +1,7 @@
 /**
- * The journal keeps what it has acknowledged, whatever happens to its process and its disk.
+ * Checks that the journal keeps acknowledged entries through crashes and disk failures.
  *
- * Seen to fail: with the last portion taken for whole without looking at its hash, and without taking off what a full disk had left of one.
+ * These tests fail if the last batch's hash is not checked, or if a partial write on a full disk is not truncated.
  */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
@@ -28,7 +28,7 @@ const row = (n: number): Row => ({ head: `${hex(1000 + n)}${idOf(n).replaceAll('
 const rows = (from: number, count: number) => encodeRows(Array.from({ length: count }, (_, i) => row(from + i)))
 const mark = { goesOnAfter: 0, completeUntil: 5, receivedAt: 6, isAhead: false }
 
-test('what was written is read again, with marks that stand for it', async () => {
+test('appended rows are read back, and their marks detect changed bytes', async () => {
   const journal = await Journal.open(folder)
   await journal.append(0, rows(1, 3), mark)
   const { number, hash } = await journal.append(4, rows(4, 2), { ...mark, goesOnAfter: 3 })
@@ -49,11 +49,11 @@ test('what was written is read again, with marks that stand for it', async () =>
   await journal.close()
 })
 
-test('only the very end is gone on from', async () => {
+test('appending anywhere but at the current end is rejected', async () => {
   const journal = await Journal.open(folder)
   await journal.append(0, rows(1, 3), mark)
   for (const elsewhere of [0, 3, 5]) await expect(journal.append(elsewhere, rows(4, 1), mark)).rejects.toBeInstanceOf(OtherEnd)
-  // Another process went on in the same folder.
+  // Another process appends in the same folder.
   const other = await Journal.open(folder)
   await other.append(4, rows(4, 1), mark)
   await expect(journal.append(4, rows(4, 1), mark)).rejects.toBeInstanceOf(OtherEnd)
@@ -62,7 +62,7 @@ test('only the very end is gone on from', async () => {
   await other.close()
 })
 
-test('a portion that was left unfinished is taken off, at whatever byte it ended', async () => {
+test('opening truncates an unfinished batch, wherever it was cut off', async () => {
   const journal = await Journal.open(folder)
   const { hash } = await journal.append(0, rows(1, 3), mark)
   await journal.append(4, rows(4, 3), mark)
@@ -70,7 +70,7 @@ test('a portion that was left unfinished is taken off, at whatever byte it ended
   const path = join(folder, 'journal')
   for (let size = 8 * 64 - 1; size >= 4 * 64; size -= 37) {
     await truncate(path, size)
-    // A disk may have made room for what it had not written yet.
+    // The file system may have allocated space without writing the data.
     if (size % 2 === 0) await appendFile(path, Buffer.alloc(500))
     const opened = await Journal.open(folder)
     expect(opened.end).toEqual({ number: 4, hash })
@@ -78,7 +78,7 @@ test('a portion that was left unfinished is taken off, at whatever byte it ended
   }
 })
 
-test('damage that no crash explains is told and left as it is', async () => {
+test('damage beyond the last batch throws and leaves the file unchanged', async () => {
   const journal = await Journal.open(folder)
   for (let i = 0; i < 3; i += 1) await journal.append(i * 8001, rows(i * 8000, 8000), mark)
   await journal.close()
@@ -90,7 +90,7 @@ test('damage that no crash explains is told and left as it is', async () => {
   expect((await stat(join(folder, 'journal'))).size).toBe(3 * 8001 * 64)
 })
 
-test('on a full disk nothing is added, and all is well when there is room again', async () => {
+test('a full disk leaves no partial batch, and appending works once there is space', async () => {
   const parts = ['journal', 'entry'].map((name) => new URL(`./${name}.ts`, import.meta.url).href)
   const program = `
     const [{ Journal }, { encodeRows }] = await Promise.all(${JSON.stringify(parts)}.map((part) => import(part)))
@@ -105,7 +105,7 @@ test('on a full disk nothing is added, and all is well when there is room again'
         break
       }
     }`
-  // No file may grow beyond 20 blocks: the write that goes further stops in the middle.
+  // Limit the file size to 20 blocks, so that a write fails part-way.
   const limited = 'ulimit -f 20; exec "$0" --input-type=module --eval "$1" "$2"'
   const child = spawn('sh', ['-c', limited, process.execPath, program, folder], { stdio: ['ignore', 'pipe', 'inherit'] })
   let said = ''

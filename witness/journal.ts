@@ -1,19 +1,19 @@
 /**
- * The journal's file. It only grows, portion by portion, and each portion is on disk before it is acknowledged. A portion that a crash left
- * unfinished was never acknowledged and is taken off; more than that is damage, which is told and not mended.
+ * The append-only journal file. Each batch is synced to disk before it is acknowledged. A batch left unfinished by a crash was never
+ * acknowledged and is truncated. Any larger damage is reported, not repaired.
  */
 import { constants } from 'node:fs'
 import { type FileHandle, mkdir, open } from 'node:fs/promises'
 import { join } from 'node:path'
 import { encodeMark, Entry, entryBytes, isSealed, type Mark, mostRows } from './entry.ts'
 
-/** Where the journal ends: the number of its last mark, and the hash that stands for everything up to there. */
+/** The end of the journal: the number of its last mark, and the hash that covers everything up to it. */
 export interface End {
   number: number
   hash: Buffer
 }
 
-/** Somebody else went on from this end, or the platform has another journal in mind. */
+/** The journal does not end where the platform expects: another writer has appended, or this is a different journal. */
 export class OtherEnd extends Error {}
 
 export class Journal {
@@ -26,7 +26,7 @@ export class Journal {
     this.#file = file
   }
 
-  /** @throws Error when the journal is damaged, with what to do */
+  /** @throws Error with recovery instructions if the journal is damaged */
   static async open(folder: string): Promise<Journal> {
     await mkdir(folder, { recursive: true, mode: 0o700 })
     const journal = new Journal(await open(join(folder, 'journal'), constants.O_RDWR | constants.O_CREAT, 0o600))
@@ -39,13 +39,14 @@ export class Journal {
   }
 
   /**
-   * Puts a portion after the end, with its mark.
-   * @param after where the platform believes the end to be
-   * @throws OtherEnd when it is elsewhere; the error of the disk, and then nothing was added
+   * Appends a batch of rows and its mark.
+   * @param after the entry number at which the platform expects the journal to end
+   * @throws OtherEnd if it ends elsewhere
+   * @throws the disk's error if writing fails; nothing is added then
    */
   append(after: number, rows: Buffer, mark: Mark): Promise<End> {
     const appended = this.#appending.then(async () => {
-      // Another process may keep the same folder, for example while one takes the place of the other.
+      // Another process may use the same folder, for example during a restart.
       if ((await this.#file.stat()).size !== this.#number * entryBytes) await this.#findEnd()
       if (after !== this.#number) throw new OtherEnd()
       const sealed = encodeMark(mark, this.#last, rows)
@@ -66,7 +67,7 @@ export class Journal {
     return appended
   }
 
-  /** Entries after this number, in their order. */
+  /** Reads up to `most` entries after entry number `after`, in order. */
   async read(after: number, most: number): Promise<Buffer> {
     const bytes = Buffer.alloc(Math.max(0, Math.min(most, this.#number - after)) * entryBytes)
     const { bytesRead } = await this.#file.read(bytes, 0, bytes.length, after * entryBytes)
@@ -78,7 +79,7 @@ export class Journal {
     await this.#file.close()
   }
 
-  /** Goes back to the last mark that stands for what is before it. More than one portion cannot have been left unfinished. */
+  /** Truncates the file to the last mark with a valid hash. A crash can leave at most one unfinished batch. */
   async #findEnd(): Promise<void> {
     const whole = Math.floor((await this.#file.stat()).size / entryBytes)
     const from = Math.max(0, whole - 2 * (mostRows + 1))
@@ -97,7 +98,10 @@ export class Journal {
   }
 }
 
-/** The index of the last mark whose hash is right; -1 when there is none. @param whole whether these entries are all there are */
+/**
+ * Returns the index of the last mark with a valid hash, or -1.
+ * @param whole true if `entries` starts at the beginning of the journal
+ */
 function lastSealed(entries: Buffer, whole: boolean): number {
   const marks = Array.from({ length: entries.length / entryBytes }, (_, i) => i).filter((i) => new Entry(entries, i).isMark)
   const part = (from: number, to: number) => entries.subarray(from * entryBytes, to * entryBytes)

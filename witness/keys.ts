@@ -1,11 +1,11 @@
-/** Who signs: the witness with a key of its own, the platform with its own. Both are Ed25519; a public key is written as the base64 of its SPKI form. */
+/** Signing keys of the witness and the platform. Both are Ed25519; public keys are encoded as base64 SPKI. */
 import { createPrivateKey, createPublicKey, generateKeyPairSync, hash, type KeyObject, sign, verify } from 'node:crypto'
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 
 const textOf = (key: KeyObject): string => key.export({ type: 'spki', format: 'der' }).toString('base64')
 
-/** Is this message signed by this key? Anything that is no key or no signature is a no. */
+/** Verifies a signature. Returns false for a malformed key or signature. */
 export function isSigned(message: Buffer, publicKey: string, signature: string): boolean {
   try {
     const key = createPublicKey({ key: Buffer.from(publicKey, 'base64'), type: 'spki', format: 'der' })
@@ -17,11 +17,14 @@ export function isSigned(message: Buffer, publicKey: string, signature: string):
 
 export interface Signer {
   publicKey: string
-  /** Base64. */
+  /** Returns the signature in base64. */
   sign(message: Buffer): string
 }
 
-/** The key of the witness, made when the folder has none: whoever takes the file away begins a new one, which the platform must be told. */
+/**
+ * Loads the witness's key, or generates one if the folder has none. Removing the file creates a new key, which must then be configured on
+ * the platform.
+ */
 export function readSigner(folder: string): Signer {
   const path = join(folder, 'key.pem')
   const pem = read(path) ?? generateKeyPairSync('ed25519').privateKey.export({ type: 'pkcs8', format: 'pem' }).toString()
@@ -30,13 +33,14 @@ export function readSigner(folder: string): Signer {
   return { publicKey: textOf(createPublicKey(key)), sign: (message) => sign(null, message, key).toString('base64') }
 }
 
-/** What a platform signs of what it sends. */
+/** Builds the message that the platform signs: the request line and the body's hash. */
 export const toSign = (request: string, body: Buffer): Buffer => Buffer.from(`${request}\n${hash('sha256', body, 'hex')}`)
 
 /**
- * Is this from a platform that is listened to? Its keys stand in `platform.keys`, one a line. The first platform that comes is written down, and so is a
- * new key that comes with the signature of one that is known. To listen to another platform, whoever keeps the folder adds its line.
- * @param signatures all signatures under the message, by public key
+ * Checks that a trusted platform signed the message. Trusted keys are in `platform.keys`, one per line. The first platform to connect is
+ * trusted and stored, as is a new key that signs together with a known one. To trust another platform, the operator adds its key to the
+ * file.
+ * @param signatures all signatures on the message, by public key
  */
 export function isFromPlatform(folder: string, message: Buffer, signatures: ReadonlyMap<string, string>): boolean {
   const keys = [...signatures].filter(([key, signature]) => isSigned(message, key, signature)).map(([key]) => key)

@@ -1,12 +1,12 @@
-/** Files of one JSON value a line, which only grow: reports, and explanations. */
+/** Append-only JSON Lines files, for verification reports and explanations. */
 import { open } from 'node:fs/promises'
 
-/** What whoever keeps the folder knows of rows that are missing: `{from, to, why, at}`, numbers of the journal. */
+/** File with the operator's explanations of missing rows: `{from, to, why, at}`, where `from` and `to` are journal entry numbers. */
 export const explanations = 'explained.jsonl'
 
 const readBytes = 2 ** 20
 
-/** Begins with the end of the line before, so that one that a crash left unfinished spoils only itself. */
+/** Appends a value. The newline comes first, so that a line left unfinished by a crash cannot corrupt the next one. */
 export async function addLine(path: string, value: unknown): Promise<void> {
   const file = await open(path, 'a', 0o600)
   try {
@@ -17,7 +17,7 @@ export async function addLine(path: string, value: unknown): Promise<void> {
   }
 }
 
-/** Values of the last lines, the oldest first: those of the last MiB. Lines that are no JSON are left out. */
+/** Reads the values in the file's last MiB, oldest first. Skips lines that are not valid JSON. */
 export async function lastLines(path: string): Promise<unknown[]> {
   const file = await open(path, 'r').catch((error: NodeJS.ErrnoException) => {
     if (error.code === 'ENOENT') return undefined

@@ -1,7 +1,7 @@
 /**
- * `npm run witness`: keeps the journal of the audit, on a machine that is not in the hands of whoever runs the platform.
- * `-- --explain 48214-48250 --why 恢复备份`: writes down why these rows are missing, so that verifying no longer counts them.
- * Settings: `PORT` (8090), `HOST` (127.0.0.1), `DATA_DIR` (.data, the journal is in `witness/` there).
+ * `npm run witness` runs the audit witness. Use a machine that the platform's operators do not control.
+ * `-- --explain 48214-48250 --why 恢复备份` records why these rows are missing, so that verification stops reporting them.
+ * Settings: `PORT` (8090), `HOST` (127.0.0.1), `DATA_DIR` (.data; the journal is in its `witness/` folder).
  */
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
@@ -24,10 +24,10 @@ async function keep(): Promise<void> {
   const witness = await openWitness({ folder, host: HOST, port: Number(PORT) })
   const stop = () => void witness.close().finally(() => process.exit(0))
   if (process.send !== undefined) {
-    // Started by the platform: it ends with it, however that ends, and not by the Ctrl-C that reaches the whole terminal.
+    // As a child of the platform, exit when the platform does, and ignore the Ctrl-C sent to the whole terminal.
     for (const signal of ['SIGINT', 'SIGHUP'] as const) process.on(signal, () => {})
     process.on('disconnect', stop)
-    // Was: a platform that ended while it started left a stack trace of ours under its own reason.
+    // If the platform exits during start-up, stop quietly, so that no stack trace obscures the platform's own error.
     process.send({ url: witness.url, publicKey: witness.publicKey }, undefined, undefined, (error) => {
       if (error !== null) stop()
     })

@@ -1,14 +1,14 @@
 /**
- * The witness answers over HTTP, in few words:
+ * The witness's HTTP API:
  *
- * GET  /end                      where the journal ends
- * GET  /entries?after=n          entries after this number, 64 bytes each
- * POST /entries?after=n&…        a portion of rows to put there; 409 when the end is elsewhere
- * POST /ahead?after=n&…          the same for rows that come ahead of the order of commits, and will come once more in it
- * GET  /reports                  what verifying found, the newest first, and what was explained by whoever keeps this folder
- * POST /reports                  one more
+ * GET  /end                      the end of the journal
+ * GET  /entries?after=n          the entries after number n, 64 bytes each
+ * POST /entries?after=n&…        appends a batch of rows; 409 if the journal does not end at n
+ * POST /ahead?after=n&…          the same for rows out of commit order, which are later sent again in order
+ * GET  /reports                  verification reports, newest first, and the operator's explanations
+ * POST /reports                  adds a verification report
  *
- * What is sent is signed by the platform, what is answered as JSON by the witness. There is no way to change or remove anything.
+ * The platform signs POST requests and the witness signs JSON responses. No endpoint changes or deletes data.
  */
 import { createServer, type IncomingMessage, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
@@ -20,23 +20,23 @@ import { isFromPlatform, readSigner, toSign } from './keys.ts'
 import { addLine, explanations, lastLines } from './lines.ts'
 
 export interface WitnessOptions {
-  /** Keeps journal, key and reports. */
+  /** The folder for the journal, keys and reports. */
   folder: string
   host: string
-  /** 0: any free one. */
+  /** 0 picks a free port. */
   port: number
 }
 
 export interface RunningWitness {
   url: string
-  /** By which the platform knows it. */
+  /** The key with which the platform verifies the witness's responses. */
   publicKey: string
   close(): Promise<void>
 }
 
 const mostReportBytes = 2 ** 20
 const mostKeys = 20
-/** Entries in one answer. */
+/** Maximum entries per response. */
 const mostRead = 4 * mostRows
 
 class Refusal extends Error {
@@ -47,7 +47,10 @@ class Refusal extends Error {
   }
 }
 
-/** Opens the folder and listens. @throws Error when the journal is damaged or the address is taken */
+/**
+ * Opens the journal and starts the HTTP server.
+ * @throws Error if the journal is damaged or the address is in use
+ */
 export async function openWitness({ folder, host, port }: WitnessOptions): Promise<RunningWitness> {
   const journal = await Journal.open(folder)
   const signer = readSigner(folder)
@@ -87,7 +90,7 @@ export async function openWitness({ folder, host, port }: WitnessOptions): Promi
     }
   }
 
-  /** What the platform sent, once it is certain that it did. */
+  /** Reads the request body and verifies the platform's signature. */
   async function signedBody(request: IncomingMessage, most: number): Promise<Buffer> {
     if (!(Number(request.headers['content-length']) <= most)) throw new Refusal(413, 'too much at once')
     const body = await buffer(request)
@@ -115,7 +118,7 @@ export async function openWitness({ folder, host, port }: WitnessOptions): Promi
       (error: unknown) => {
         const status = error instanceof Refusal ? error.status : error instanceof OtherEnd ? 409 : 500
         if (status === 500) console.error(error)
-        // What is left of a body that was refused is not read.
+        // Close the connection instead of reading the rest of a rejected body.
         response.writeHead(status, { connection: 'close' }).end(status === 500 ? codeOf(error) : (error as Error).message)
       },
     )
@@ -140,10 +143,10 @@ function jsonOf(body: Buffer): unknown {
   }
 }
 
-/** ENOSPC for a full disk, and the like; the rest stands in the log. */
+/** Returns the system error code, such as ENOSPC. The details go only to the log. */
 const codeOf = (error: unknown): string => (error as NodeJS.ErrnoException | null)?.code ?? ''
 
-/** Only the witness itself makes marks. */
+/** Checks that the bytes are complete row entries. Only the witness may create marks. */
 const areRows = (bytes: Buffer): boolean =>
   bytes.length % entryBytes === 0 &&
   !Array.from({ length: bytes.length / entryBytes }, (_, i) => new Entry(bytes, i)).some((entry) => entry.isMark)

@@ -18,7 +18,7 @@ export const activationStates = vocabulary({
   PHONE_TAKEN: { zh: '手机号已被其他账号使用', en: 'Number used by another account' },
 })
 
-/** Codes in one request: a hundred sheets. */
+/** The most codes that one request can issue: 100 printed sheets. */
 export const maxCodesAtOnce = 1000
 
 const issuers = {
@@ -77,7 +77,10 @@ export const issueActivationCodes = operation({
   summary: { zh: '发放激活码', en: 'Issue activation codes' },
   access: { ...issuers, fresh: true },
   body: z.strictObject({
-    /** These people; their earlier codes are revoked. Left out: everybody at `placeId` who has no valid code and needs no approval. */
+    /**
+     * The people to issue codes for; their earlier codes are revoked. Default: everyone at `placeId` who has no valid code and needs no
+     * approval.
+     */
     personIds: z.array(Id).min(1).max(maxCodesAtOnce).optional(),
     placeId: Id.optional(),
     validDays: z.int().min(1).max(30).default(14),
@@ -94,7 +97,7 @@ export const resetAccount = operation({
   summary: { zh: '重置账号（忘记密码）', en: 'Reset an account whose password is forgotten' },
   access: { ...issuers, fresh: true },
   params: idParams('personId'),
-  /** Why; the second person reads it. */
+  /** The second approver reads `reason`. */
   body: z.strictObject({ reason: text(100).trim().min(1, '请填写重置原因 / give a reason') }),
   returns: Done,
   fails: ['NOT_FOUND', 'WRONG_STATE', 'PROOF_NEEDED', 'AGREEMENT_NEEDED'],

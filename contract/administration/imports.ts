@@ -193,7 +193,7 @@ export const listImports = operation({
   id: 'imports.list',
   method: 'GET',
   path: '/imports',
-  summary: { zh: '本人在当前岗位的导入记录', en: 'The caller’s imports in the current post, newest first' },
+  summary: { zh: '查询本人在当前岗位的导入记录', en: 'List my imports in the current post, newest first' },
   access,
   /** `q` searches the file name. */
   query: PageQuery.extend({ kind: z.enum(importKinds).optional(), q: text(100).optional() }),

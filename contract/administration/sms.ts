@@ -50,7 +50,7 @@ const settings = {
   signature: text(40).trim().default(''),
   /** Tencent only, such as ap-guangzhou. */
   region: token.default(''),
-  /** SHA-256 fingerprint of the endpoint's certificate. When set, exactly this certificate is accepted, whoever signed it. */
+  /** SHA-256 fingerprint of the endpoint's certificate. When set, only this certificate is accepted, regardless of its issuer. */
   certificateSha256: z
     .string()
     .trim()
@@ -145,7 +145,7 @@ export const sendTestSms = operation({
   fails: ['KIND_NOT_APPLICABLE', 'SMS_NOT_CONFIGURED', 'TOO_MANY_ATTEMPTS'],
 })
 
-/** A POST, so that the number stands in no address and no proxy's log. */
+/** Uses POST so that the phone number does not appear in URLs or proxy logs. */
 export const searchSmsLog = operation({
   id: 'sms.searchLog',
   method: 'POST',

@@ -18,24 +18,24 @@ export const appraisalStates = vocabulary({
 })
 
 const votes = z.int().min(0).max(9999)
-/** How many gave each band. */
+/** Number of votes for each band. */
 export const BandVotes = z.strictObject({ GOOD: votes, FAIRLY_GOOD: votes, AVERAGE: votes, POOR: votes })
 
-/** What everybody in the meeting reads of a secretary. */
+/** The part of a secretary's report that all participants of the meeting can read. */
 const Heard = z.object({
   memberId: Id,
   name: z.string(),
   unitName: z.string(),
-  /** From the unit's records: nobody writes them. */
+  /** Computed from the unit's records, not entered by hand. */
   facts: z.array(z.object({ name: z.string(), sentence: Sentence })),
-  /** The secretary's own words; empty when they only speak. */
+  /** The secretary's written report; empty for an oral report. */
   words: z.string(),
 })
 
 export const SecretaryReport = Heard.extend({
-  /** Of whoever read it beforehand 审阅意见. */
+  /** The reviewer's remark before the meeting (审阅意见). */
   remark: z.string(),
-  /** 点评. */
+  /** The comment given during the meeting (点评). */
   comment: z.string(),
   /** Null before the count, and when too few voted on this person to show it. */
   votes: BandVotes.nullable(),
@@ -46,12 +46,12 @@ export const SecretaryReport = Heard.extend({
 const About = z.object({ state: z.enum(appraisalStates), organisationName: z.string(), focus: z.string(), meetsOn: Day })
 
 export const Appraisal = About.extend({
-  /** In the order of areas. */
+  /** Sorted by area. */
   reports: z.array(SecretaryReport),
   /** Units that have no secretary on record. */
   without: z.array(z.string()),
   voters: z.array(z.object({ id: Id, name: z.string(), hasAccount: z.boolean() })),
-  /** Taken; and ballots in the box, null while another machine keeps it. */
+  /** `tokens`: voting tokens issued. `ballots`: ballots cast; null while another server holds the ballot box. */
   tokens: z.int(),
   ballots: z.int().nullable(),
   version: Version,
@@ -63,7 +63,7 @@ export const getAppraisal = operation({
   id: 'assessments.getAppraisal',
   method: 'GET',
   path,
-  summary: { zh: '这次考核的书记述职评议', en: 'The appraisal of secretaries in this assessment' },
+  summary: { zh: '查询书记述职评议', en: "Get an assessment's appraisal of secretaries" },
   access: assessing.access,
   params: assessing.params,
   returns: z.object({ appraisal: Appraisal.nullable() }),
@@ -73,13 +73,13 @@ export const putAppraisal = operation({
   id: 'assessments.putAppraisal',
   method: 'PUT',
   path,
-  summary: { zh: '述前：定重点、日期和参加测评的人', en: 'Before: what it is about, its day, and who votes' },
+  summary: { zh: '设置述职评议的重点、日期和测评人员', en: 'Set the focus, date and voters of an appraisal' },
   access: assessing.access,
   params: assessing.params,
   body: z.strictObject({
     focus: text(500),
     meetsOn: Day,
-    /** Beside those with a seat in the assessing committee. Whoever reports does not vote. */
+    /** Voters in addition to the members of the assessing committee. Reporting secretaries do not vote. */
     voterIds: z.array(Id).max(500),
     version: Version.optional(),
   }),
@@ -91,7 +91,7 @@ export const putComment = operation({
   id: 'assessments.putComment',
   method: 'PUT',
   path: `${path}/reports/:secretaryId`,
-  summary: { zh: '审阅意见、点评和综合评价等次', en: 'The remark before, the comment during, the band after' },
+  summary: { zh: '填写审阅意见、点评和综合评价等次', en: 'Save the remark, comment and band for a secretary' },
   access: assessing.access,
   params: idParams('organisationId', 'assessmentId', 'secretaryId'),
   body: z.strictObject({ remark: text(500), comment: text(1000), band: z.enum(bands).nullable(), version: Version }),
@@ -103,17 +103,17 @@ export const moveAppraisal = operation({
   id: 'assessments.moveAppraisal',
   method: 'POST',
   path: `${path}/steps`,
-  summary: { zh: '开始测评、截止计票、反馈', en: 'Open the ballot, count it, tell the secretaries' },
+  summary: { zh: '开始测评、截止计票或反馈结果', en: 'Open the ballot, count it, or send the results to the secretaries' },
   access: assessing.access,
   params: assessing.params,
   body: z.strictObject({
     to: z.enum(['DURING', 'AFTER', 'TOLD']),
-    /** With the count: the tallies of ballots on paper. */
+    /** For the counting step: the totals of the paper ballots. */
     paper: z
       .array(z.strictObject({ memberId: Id, votes: BandVotes }))
       .max(500)
       .default([]),
-    /** With the count: ballots from phones that are too few to count are destroyed. */
+    /** For the counting step: destroy the phone ballots when there are too few to count. */
     withoutPhones: z.boolean().default(false),
   }),
   returns: Appraisal,
@@ -123,9 +123,9 @@ export const moveAppraisal = operation({
 const mine = { path: '/me/appraisals/:organisationId/:year', params: z.strictObject({ organisationId: Id, year: Year }) } as const
 
 export const MyAppraisal = About.extend({
-  /** Of a secretary; comment, votes and band once they are told. */
+  /** For a secretary: their own report. Includes comment, votes and band after the results are sent. */
   report: SecretaryReport.nullable(),
-  /** Of a voter, during the meeting. */
+  /** For a voter during the meeting: the secretaries' reports. */
   heard: z.array(Heard),
   ballot: z.enum(['NONE', 'OPEN', 'CAST']),
 })
@@ -134,7 +134,7 @@ export const getMyAppraisal = operation({
   id: 'assessments.getMyAppraisal',
   method: 'GET',
   ...mine,
-  summary: { zh: '我参加的述职评议', en: 'An appraisal in which I report or vote' },
+  summary: { zh: '查询本人参加的述职评议', en: 'Get an appraisal in which I report or vote' },
   access: { self: true },
   returns: MyAppraisal,
   fails: ['NOT_FOUND'],
@@ -144,7 +144,7 @@ export const putMyWords = operation({
   id: 'assessments.putMyWords',
   method: 'PUT',
   ...mine,
-  summary: { zh: '写述职：只写记录里没有的', en: 'Write my report: only what no record says' },
+  summary: { zh: '提交本人述职报告', en: 'Save my written report for an appraisal' },
   access: { self: true },
   body: z.strictObject({ words: text(1500) }),
   returns: MyAppraisal,
@@ -155,7 +155,7 @@ export const putMyAppraisalToken = operation({
   id: 'assessments.putMyAppraisalToken',
   method: 'PUT',
   path: `${mine.path}/token`,
-  summary: { zh: '领测评凭证：每人一次，平台认不出是谁的', en: 'Take my token: one each, and the platform cannot tell whose it is' },
+  summary: { zh: '领取匿名测评凭证（每人一次）', en: 'Get my anonymous appraisal voting token (one per voter)' },
   access: { self: true },
   params: mine.params,
   ...askingForToken,

@@ -1,4 +1,4 @@
-/** 年终考核: what the parts of an assessment share. Points, weights and marks are whole hundredths: 87.5 is 8750. */
+/** Year-end assessment (年终考核): shared schemas and access rules. Points, weights and marks are integer hundredths: 87.5 is 8750. */
 import { z } from 'zod'
 import { operation } from '../operation.ts'
 import { vocabulary } from '../vocabulary.ts'
@@ -45,34 +45,37 @@ export const IndicatorCode = z
 
 export const Indicator = z.strictObject({
   code: IndicatorCode,
-  /** The `GROUP` it stands under. */
+  /** Code of the parent `GROUP` indicator. */
   parent: IndicatorCode.nullable(),
   name: line(60),
   kind: z.enum(indicatorKinds),
-  /** Of a deduction or a bonus: its cap. A heading and a veto weigh nothing. */
+  /** For a deduction or bonus, this is its cap. A heading or veto has no weight. */
   weight: Points,
-  /** CEL over the unit's records. A deduction, bonus or veto without one is found by the assessing organisation, with a reason. */
+  /**
+   * A CEL expression over the unit's records. If a deduction, bonus or veto has none, the assessing organisation decides it and gives a
+   * reason.
+   */
   formula: z.string().max(500, '公式最多 500 个字符 / a formula has 500 characters at most').optional(),
-  /** Of a `RUBRIC`: what earns a mark from `from` upwards. */
+  /** For a `RUBRIC`: the criteria for a mark of `from` or higher. */
   rubric: z
     .array(z.strictObject({ from: Points, words: line(200) }))
     .max(8)
     .optional(),
-  /** Of a `VETO`: the best band that is left. */
+  /** For a `VETO`: the best band that the unit can still get. */
   atMost: z.enum(bands).optional(),
-  /** What is looked at. */
+  /** Describes what the indicator assesses. */
   about: text(300).optional(),
 })
 
 export const Scheme = z.strictObject({
-  /** In the order in which they are shown, each heading before what stands under it. */
+  /** In display order, each heading before its children. */
   indicators: z.array(Indicator).max(80),
-  /** The least total of each band. */
+  /** The minimum total for each band. */
   bands: z.strictObject({ GOOD: Points, FAIRLY_GOOD: Points, AVERAGE: Points }),
   caps: z.strictObject({ deductions: Points, bonus: Points }),
 })
 
-/** As `reckon` in rules/appraisal/scoring.ts gives it. */
+/** A calculated score: the result of `reckon` in rules/appraisal/scoring.ts. */
 export const Reckoning = z.object({
   lines: z.array(z.object({ code: z.string(), points: z.int().nullable(), sentence: Sentence })),
   counted: z.object({ weight: z.int(), points: z.int() }),
@@ -88,10 +91,10 @@ export const Reckoning = z.object({
 
 export const Assessment = z.object({
   id: Id,
-  /** Who assesses. */
+  /** The assessing organisation. */
   organisationId: Id,
   organisationName: z.string(),
-  /** Whose records count. */
+  /** The year whose records are assessed. */
   year: z.int(),
   title: z.string(),
   state: z.enum(assessmentStates),
@@ -101,21 +104,21 @@ export const Assessment = z.object({
 
 const own = ['own'] as const
 
-/** The office that assesses, at its own organisation. */
+/** Route and access rule for the assessing office, at its own organisation. */
 export const assessing = {
   path: '/organisations/:organisationId/assessments/:assessmentId',
   params: idParams('organisationId', 'assessmentId'),
   access: { may: 'run:assessment', within: 'organisationId', expect: { ORG_DEPARTMENT: own, COMMITTEE_ADMIN: own } },
 } as const
 
-/** An expert, at the organisation that assesses; of a session only who has a seat in it. */
+/** Route and access rule for an expert, at the assessing organisation. Only experts on a session's panel can access the session. */
 export const scoring = {
   path: '/organisations/:organisationId/sessions/:sessionId',
   params: idParams('organisationId', 'sessionId'),
   access: { may: 'score:assessment', within: 'organisationId', expect: { EXPERT: own } },
 } as const
 
-/** The unit that is assessed, at its own organisation. */
+/** Route and access rule for the assessed unit, at its own organisation. */
 export const assessed = {
   path: '/organisations/:organisationId/assessed/:sessionId',
   params: idParams('organisationId', 'sessionId'),
@@ -131,7 +134,7 @@ export const listAssessments = operation({
   id: 'assessments.listAssessments',
   method: 'GET',
   path: '/organisations/:organisationId/assessments',
-  summary: { zh: '本级组织的考核，新的在前', en: 'The assessments this organisation holds, the newest first' },
+  summary: { zh: '查询本级组织开展的考核', en: 'List the assessments that an organisation runs, newest first' },
   access: assessing.access,
   params: idParams('organisationId'),
   returns: z.object({ items: z.array(Assessment) }),
@@ -141,7 +144,7 @@ export const listAssessed = operation({
   id: 'assessments.listAssessed',
   method: 'GET',
   path: '/organisations/:organisationId/assessed',
-  summary: { zh: '上级对本组织的考核，新的在前', en: 'The assessments of this organisation by those above it, the newest first' },
+  summary: { zh: '查询上级对本组织的考核', en: 'List the assessments of an organisation by its superiors, newest first' },
   access: assessed.access,
   params: idParams('organisationId'),
   returns: z.object({ items: z.array(Assessment.extend({ sessionId: Id, sessionState: z.enum(sessionStates) })) }),

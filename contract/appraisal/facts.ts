@@ -1,4 +1,6 @@
-/** What the records of a unit and of all below it show for a year. A fact is a number of rows; formulas of a scheme call it by its name. */
+/**
+ * Assessment facts. A fact is a count of the records of a unit and its subordinates in one year. Scheme formulas refer to facts by name.
+ */
 import { z } from 'zod'
 import { Reckoning } from './assessments.ts'
 import { vocabulary } from '../vocabulary.ts'
@@ -14,7 +16,7 @@ export const factTopics = vocabulary({
 const of = (topic: (typeof factTopics)[number]) => (zh: string, en: string) => ({ zh, en, topic })
 const [duty, gathering, organisation, member] = [of('DUTIES'), of('GATHERINGS'), of('ORGANISATIONS'), of('MEMBERS')]
 
-/** Never study time, likes, or anything that tells of one person. Source: 国办函〔2026〕12号. */
+/** Facts must never include study time, likes or data about an individual. Source: 国办函〔2026〕12号. */
 export const factWords = {
   generalOwed: duty('应开的党员大会', 'general meetings owed'),
   generalMet: duty('已开的党员大会', 'general meetings held as owed'),
@@ -50,7 +52,7 @@ export type Fact = (typeof facts)[number]
 
 export const isFact = (name: string): name is Fact => facts.some((fact) => fact === name)
 
-/** The facts a formula names, each once, in its order. */
+/** Lists the distinct facts that a formula uses, in order of appearance. */
 export const factsIn = (formula = ''): Fact[] => [...new Set(formula.match(/[A-Za-z_]\w*/g))].filter(isFact)
 
 /** One of the rows that a fact counts. It names no member. */
@@ -58,22 +60,22 @@ export const FactRow = z.object({
   organisationName: z.string(),
   day: Day,
   what: Sentence,
-  /** It is where points were lost; such rows come first. */
+  /** True if this row cost points. Such rows come first. */
   lacks: z.boolean(),
-  /** The records behind it, where it has some. */
+  /** The related gatherings, if any. */
   gatheringIds: z.array(Id).optional(),
 })
 
 export const FactQuery = PageQuery.extend({ fact: z.enum(facts) })
-/** `count`: of all rows, as the records are now. */
+/** `count` is the total number of rows in the current records. */
 export const FactRows = page(FactRow).extend({ count: z.int() })
 
-/** How a unit stands by its records. */
+/** A unit's score based on its records. */
 export const UnitStanding = z.object({
-  /** By the code of each indicator what was found, and by the name of each fact its number. */
+  /** The value of each indicator (by code) and the count of each fact (by name). */
   measured: z.record(z.string(), z.number().nullable()),
-  /** As it was when the session began. */
+  /** True if the values are the snapshot taken when the session began. */
   isFrozen: z.boolean(),
-  /** Of the records alone. */
+  /** The score from the records only. */
   reckoning: Reckoning,
 })

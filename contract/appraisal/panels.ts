@@ -1,4 +1,4 @@
-/** 专家组和日程: who may assess, who is drawn for which unit, when and in which room; and what each of them is told. */
+/** Panels and schedule (专家组和日程): the expert pool, the random draw of panels, session times and rooms, and invitations. */
 import { z } from 'zod'
 import { assessing, assessmentStates, sessionStates } from './assessments.ts'
 import { operation } from '../operation.ts'
@@ -22,7 +22,10 @@ export const expertStates = vocabulary({
   LEFT: { zh: '不参加', en: 'Does not take part' },
 })
 
-/** Why somebody must not assess a unit 回避事由. The first two are found in the records; what the records lack can be declared. */
+/**
+ * Conflicts of interest (回避事由) that bar an expert from a unit. The first two are detected in the records; any that the records miss can
+ * be declared.
+ */
 export const conflictGrounds = vocabulary({
   SAME_UNIT: { zh: '本单位', en: 'Own unit' },
   FORMER_POST: { zh: '曾在那里任职', en: 'Former post' },
@@ -38,12 +41,12 @@ const Clock = z.string().regex(/^([01]\d|2[0-3]):[0-5]\d$/, '请写成 08:30 这
 const endsLater = { path: ['until'], error: '结束要晚于开始 / it must end after it begins' }
 const Field = z.enum(expertFields)
 
-/** When somebody cannot be there. */
+/** Periods in which an expert or unit is unavailable. */
 export const Away = z
   .array(z.strictObject({ from: Moment, until: Moment }).refine(({ from, until }) => Date.parse(from) < Date.parse(until), endsLater))
   .max(20, '最多 20 段时间 / 20 at most')
 
-/** As `Frame` in rules/appraisal/sittings.ts. */
+/** Scheduling constraints. Matches `Frame` in rules/appraisal/sittings.ts. */
 export const Frame = z.strictObject({
   days: z
     .array(Day)
@@ -64,7 +67,7 @@ export const Frame = z.strictObject({
   rooms: between(1, 20),
 })
 
-/** How it was done before, such as 11 days on the road with 30 experts. */
+/** An earlier assessment method, for comparison: for example 11 days of travel with 30 experts. */
 export const Former = z.strictObject({ how: line(30), days: between(1, 90), experts: between(1, 500) })
 
 const Conflict = z.object({ unitId: Id, ground: z.enum(conflictGrounds), byName: z.string().nullable() })
@@ -76,7 +79,7 @@ export const PoolExpert = z.object({
   fields: z.array(Field),
   state: z.enum(expertStates),
   away: Away,
-  /** `byName`: who declared it; null where it was found in the records. */
+  /** `byName` is the person who declared the conflict; null if it was detected in the records. */
   conflicts: z.array(Conflict),
 })
 
@@ -91,13 +94,13 @@ export const PanelUnit = z.object({
   panel: z.int().nullable(),
   seats: z.array(Seat),
   away: Away,
-  /** Where the schedule has it, and what its people were told. */
+  /** `planned`: room and time in the current schedule. `announced`: room and time last sent to the participants. */
   planned: Place.nullable(),
   announced: Place.nullable(),
   confirmed: z.boolean(),
 })
 
-/** What `drawPanels` in rules/appraisal/panels.ts was asked; experts by their ids alone. */
+/** The input of `drawPanels` in rules/appraisal/panels.ts. Experts appear by id only. */
 const DrawAsked = z.object({
   seed: z.string(),
   experts: z.array(z.object({ id: z.string(), fields: z.array(z.string()), conflicts: z.array(z.string()) })),
@@ -111,7 +114,7 @@ export const Draw = z.object({
   turn: z.int(),
   at: Moment,
   byName: z.string(),
-  /** Why it was drawn again. */
+  /** The reason for repeating the draw. */
   reason: z.string(),
   /** SHA-256 of the seed, in hex. */
   seedHash: z.string(),
@@ -121,12 +124,12 @@ export const Draw = z.object({
     .nullable(),
 })
 
-/** A seat that was left, and the lot for it: `drawReplacement` in rules/appraisal/panels.ts repeats it. */
+/** A vacated seat and the draw that fills it. `drawReplacement` in rules/appraisal/panels.ts reproduces the draw. */
 const Replacement = z.object({
   unitId: Id,
   leftId: Id,
   at: Moment,
-  /** Empty until somebody is drawn. */
+  /** Empty until a replacement is drawn. */
   seed: z.string(),
   among: DrawAsked.shape.experts,
   field: z.string().nullable(),
@@ -142,9 +145,9 @@ export const ExpertHours = z.object({
 export const Panels = z.object({
   experts: z.array(PoolExpert),
   units: z.array(PanelUnit),
-  /** The newest first. */
+  /** Newest first. */
   draws: z.array(Draw),
-  /** What the last draw asked of each panel. */
+  /** The field of expertise that the last draw required for each seat of a panel. */
   seats: z.array(z.string().nullable()),
   replacements: z.array(Replacement),
   frame: Frame.nullable(),
@@ -161,7 +164,7 @@ export const getPanels = operation({
   id: 'assessments.getPanels',
   method: 'GET',
   path: `${path}/panels`,
-  summary: { zh: '专家库、抽签、各单位的专家组和日程', en: 'The pool, the draws, and each unit’s panel and time' },
+  summary: { zh: '查询专家库、抽签结果、专家组和日程', en: 'Get the expert pool, draws, panels and schedule' },
   access,
   params,
   returns: Panels,
@@ -171,7 +174,10 @@ export const listExpertEntries = operation({
   id: 'assessments.listExpertEntries',
   method: 'GET',
   path: `${path}/candidates`,
-  summary: { zh: '本级、上级和下级专家名册里可以邀请的人', en: 'Who can be invited from the registers of experts here, above and below' },
+  summary: {
+    zh: '查询本级及上下级名册中可邀请的专家',
+    en: 'List the experts who can be invited from own, superior and subordinate registers',
+  },
   access,
   params,
   returns: z.object({ items: z.array(z.object({ memberId: Id, name: z.string(), about: z.string(), fields: z.array(Field) })) }),
@@ -181,7 +187,7 @@ export const inviteExperts = operation({
   id: 'assessments.inviteExperts',
   method: 'POST',
   path: `${path}/experts`,
-  summary: { zh: '邀请专家：名册里的人，或本级和下级的党员', en: 'Invite experts: people of a register, or members here and below' },
+  summary: { zh: '邀请名册内专家或本级及下级党员担任专家', en: 'Invite experts from a register or from own and subordinate members' },
   access,
   params,
   body: z.strictObject({
@@ -194,9 +200,9 @@ export const inviteExperts = operation({
   fails: ['WRONG_STATE', 'SAME_PERSON', 'POSTS_SEPARATE'],
 })
 
-/** Whoever leaves gives up the sessions that have not been held, and others are drawn for them. */
+/** An expert who withdraws loses the sessions not yet held, and replacements are drawn. */
 const Answer = z.strictObject({ takesPart: z.boolean().optional(), away: Away.optional() })
-/** What has followed from it. */
+/** Messages that describe the effects of a change. */
 const Followed = z.object({ sentences: z.array(Sentence) })
 const Declared = z.strictObject({ ground: z.enum(conflictGrounds) })
 
@@ -204,7 +210,7 @@ export const putExpert = operation({
   id: 'assessments.putExpert',
   method: 'PUT',
   path: `${path}/experts/:accountId`,
-  summary: { zh: '登记专家的专长、是否参加、哪些时间不行', en: 'Note what an expert knows, whether they take part, and when they cannot' },
+  summary: { zh: '登记专家的专长、参加意向和无法参加的时段', en: "Record an expert's fields, participation and unavailable times" },
   access,
   params: of('accountId'),
   body: Answer.extend({ fields: z.array(Field).max(expertFields.length).optional() }),
@@ -217,8 +223,8 @@ export const putConflict = operation({
   method: 'PUT',
   path: `${path}/experts/:accountId/conflicts/:unitId`,
   summary: {
-    zh: '登记回避；已在组里的退出，评分不再计入，另抽一人',
-    en: 'Declare a conflict; whoever sits stands aside, and another is drawn',
+    zh: '登记专家回避并补抽（原评分不再计入）',
+    en: "Declare an expert's conflict of interest and draw a replacement",
   },
   access,
   params: of('accountId', 'unitId'),
@@ -231,7 +237,7 @@ export const fillSeats = operation({
   id: 'assessments.fillSeats',
   method: 'POST',
   path: `${path}/replacements`,
-  summary: { zh: '为还空着的席位补抽专家', en: 'Draw experts for the seats that are still empty' },
+  summary: { zh: '为空缺席位补抽专家', en: 'Draw experts for the seats that are still empty' },
   access,
   params,
   body: z.strictObject({}),
@@ -243,13 +249,13 @@ export const putDraw = operation({
   id: 'assessments.putDraw',
   method: 'PUT',
   path: `${path}/draws/:drawId`,
-  summary: { zh: '抽签分组；重抽要写明原因', en: 'Draw the panels; drawing again needs a reason' },
+  summary: { zh: '抽签分组（重抽须说明原因）', en: 'Draw the panels; drawing again needs a reason' },
   access,
   params: of('drawId'),
   body: z.strictObject({
     panels: between(1, 40),
     size: between(1, 9),
-    /** Each panel has a seat for each of these. */
+    /** Each panel has one seat for each of these fields. */
     fields: z.array(Field).max(9).default([]),
     reason: text(200).default(''),
   }),
@@ -261,7 +267,7 @@ export const putUnitAway = operation({
   id: 'assessments.putUnitAway',
   method: 'PUT',
   path: `${path}/units/:unitId/away`,
-  summary: { zh: '登记一个单位哪些时间不行', en: 'Note when a unit cannot be there' },
+  summary: { zh: '登记单位无法参加的时段', en: "Record a unit's unavailable times" },
   access,
   params: of('unitId'),
   body: z.strictObject({ away: Away }),
@@ -273,12 +279,12 @@ export const putSchedule = operation({
   id: 'assessments.putSchedule',
   method: 'PUT',
   path: `${path}/schedule`,
-  summary: { zh: '排日程；排不出时说明原因和办法，原日程不变', en: 'Solve the schedule, or say why not and what would help' },
+  summary: { zh: '自动编排日程（失败时返回原因和建议）', en: 'Generate the schedule, or return the obstacle and suggestions' },
   access,
   params,
   body: z.strictObject({ frame: Frame, former: z.array(Former).max(4).default([]) }),
   returns: z.object({
-    /** Null when it was solved. Otherwise nothing has changed. */
+    /** Null on success. Otherwise the schedule is unchanged. */
     obstacle: z.object({ sentence: Sentence, helps: z.array(z.object({ sentence: Sentence, frame: Frame.nullable() })) }).nullable(),
   }),
   fails: ['WRONG_STATE'],
@@ -288,7 +294,7 @@ export const moveSessions = operation({
   id: 'assessments.moveSessions',
   method: 'POST',
   path: `${path}/schedule/moves`,
-  summary: { zh: '手工调整场次；有冲突的日程不能发出', en: 'Move sessions by hand; a schedule with a clash cannot be announced' },
+  summary: { zh: '手工调整考核场次（有冲突时不能发布）', en: 'Move sessions by hand; a schedule with a clash cannot be announced' },
   access,
   params,
   body: z.strictObject({
@@ -306,8 +312,8 @@ export const announceSchedule = operation({
   method: 'POST',
   path: `${path}/schedule/announcement`,
   summary: {
-    zh: '发出日程并公布抽签；再发时只通知有变动的',
-    en: 'Announce the schedule and publish the draw; later only changes are told',
+    zh: '发布日程和抽签结果（再次发布仅通知变动）',
+    en: 'Announce the schedule and draw; later announcements notify only of changes',
   },
   access,
   params,
@@ -320,14 +326,14 @@ export const getSchedulePaper = operation({
   id: 'assessments.getSchedulePaper',
   method: 'GET',
   path: `${path}/schedule/paper`,
-  summary: { zh: '考核日程和专家用时（PDF）', en: 'The schedule with the experts’ hours, as PDF' },
+  summary: { zh: '下载考核日程和专家用时（PDF）', en: "Download the schedule with the experts' hours (PDF)" },
   access,
   params,
   returns: z.unknown(),
   fails: ['WRONG_STATE', 'BUSY'],
 })
 
-/** A session as its people were told of it. The panel reads from `start`; the unit joins at `talkStart`. */
+/** A session as announced to its participants. The panel reads the material from `start`; the unit joins at `talkStart`. */
 export const Appointment = z.object({
   sessionId: Id,
   unitId: Id,
@@ -347,9 +353,9 @@ const Mine = z.object({
   organisationId: Id,
   organisationName: z.string(),
   state: z.enum(assessmentStates),
-  /** In which one acts in it. */
+  /** The post in which the caller acts in this assessment. */
   postId: Id,
-  /** The days that are planned, once there are any. */
+  /** The scheduled days; empty until there is a schedule. */
   days: z.array(Day),
   draws: z.array(Draw),
 })
@@ -362,14 +368,14 @@ export const Invitation = Mine.extend({
 
 export const UnitAppointment = Mine.extend({ appointment: Appointment, confirmed: z.boolean(), cannot: z.boolean() })
 
-/** Whoever follows a notice need not first choose a post: each of these finds the one it is done in. */
+/** These operations find the caller's post themselves, so a user who opens a notification need not select a post first. */
 const mine = { self: true } as const
 
 export const listMyAssessing = operation({
   id: 'assessments.listMyAssessing',
   method: 'GET',
   path: '/me/assessing',
-  summary: { zh: '我的考核安排：作为专家，或作为被考核单位', en: 'My part in assessments: as an expert, or for a unit' },
+  summary: { zh: '查询本人的考核安排', en: "List my assessment invitations and my unit's appointments" },
   access: mine,
   returns: z.object({ invitations: z.array(Invitation), appointments: z.array(UnitAppointment) }),
 })
@@ -378,7 +384,7 @@ export const answerAsExpert = operation({
   id: 'assessments.answerAsExpert',
   method: 'PUT',
   path: '/me/assessing/:assessmentId',
-  summary: { zh: '答复是否担任专家、哪些时间不行', en: 'Say whether I take part as an expert, and when I cannot' },
+  summary: { zh: '答复专家邀请并填写无法参加的时段', en: 'Reply to an expert invitation and give my unavailable times' },
   access: mine,
   params: idParams('assessmentId'),
   body: Answer,
@@ -390,7 +396,7 @@ export const declareMyConflict = operation({
   id: 'assessments.declareMyConflict',
   method: 'PUT',
   path: '/me/assessing/:assessmentId/conflicts/:unitId',
-  summary: { zh: '申报我应当回避的单位，不能撤回', en: 'Declare a unit that I must not assess; it cannot be taken back' },
+  summary: { zh: '申报本人回避的单位（不可撤回）', en: 'Declare my conflict of interest with a unit (irreversible)' },
   access: mine,
   params: idParams('assessmentId', 'unitId'),
   body: Declared,
@@ -402,10 +408,10 @@ export const answerAppointment = operation({
   id: 'assessments.answerAppointment',
   method: 'PUT',
   path: '/me/appointments/:sessionId',
-  summary: { zh: '被考核单位答复：准时参加，或这个时间不行', en: 'A unit answers: we will be there, or we cannot then' },
+  summary: { zh: '答复本单位能否按时参加考核', en: "Confirm or decline the time of my unit's session" },
   access: mine,
   params: idParams('sessionId'),
-  /** `start`: the time that was seen. */
+  /** `start` is the start time that the caller saw. */
   body: z.strictObject({ start: Moment, comes: z.boolean() }),
   returns: Done,
   fails: ['NOT_FOUND', 'WRONG_STATE', 'STALE_VERSION'],
@@ -417,22 +423,22 @@ export const deskParts = vocabulary({
   UNIT: { zh: '单位', en: 'Unit' },
 })
 
-/** An expert, or the unit as one. */
+/** An expected participant: one expert, or the unit as a whole. */
 const Awaited = z.object({
   id: Id,
   name: z.string(),
   part: z.enum(deskParts),
   /** In the video room now. */
   here: z.boolean(),
-  /** Minutes since they were due, while they are not here; never kept. */
+  /** Minutes late, while still absent. Never stored. */
   late: z.int().nullable(),
   ring: z.enum(ringStates).nullable(),
 })
 
 export const Desk = z.object({
-  /** Today if it has sessions; else the next day that has, or the last. Null until a schedule is announced. */
+  /** Today if it has sessions, otherwise the next day with sessions, otherwise the last one. Null until a schedule is announced. */
   day: Day.nullable(),
-  /** Those of that day, and whichever is being held, by their time. */
+  /** The sessions of `day` plus any session in progress, sorted by time. */
   sessions: z.array(Appointment.omit({ experts: true }).extend({ people: z.array(Awaited), canCall: z.boolean(), hasVideo: z.boolean() })),
   hours: ExpertHours.nullable(),
 })
@@ -441,7 +447,7 @@ export const getDesk = operation({
   id: 'assessments.getDesk',
   method: 'GET',
   path: `${path}/desk`,
-  summary: { zh: '专家席：各考核室、当天的日程、谁还没到', en: 'The experts’ desk: the rooms, the schedule of the day, who is late' },
+  summary: { zh: '查询专家席的考核室、当日日程和到场情况', en: "Get the experts' desk: rooms, the day's schedule and late participants" },
   access,
   params,
   returns: Desk,
@@ -451,7 +457,7 @@ export const callToSession = operation({
   id: 'assessments.callToSession',
   method: 'POST',
   path: `${path}/desk/calls`,
-  summary: { zh: '呼叫一场考核的专家或单位', en: 'Ring an expert of a session, or its unit' },
+  summary: { zh: '呼叫参加考核会的专家或单位', en: 'Call an expert or the unit into a session' },
   access,
   params,
   body: z.strictObject({ sessionId: Id, whom: Id }),

@@ -1,4 +1,7 @@
-/** 考核结果: findings, the result and its versions, what is put right, closing. An appeal is a case: procedures/membership/assessmentAppeal.ts. */
+/**
+ * Assessment results (考核结果): findings, result versions, rectification and closing. An appeal is a case: see
+ * procedures/membership/assessmentAppeal.ts.
+ */
 import { z } from 'zod'
 import { assessed, assessing, bands, IndicatorCode, indicatorKinds, Points, scoring } from './assessments.ts'
 import { FactQuery, FactRows } from './facts.ts'
@@ -30,7 +33,7 @@ export const mendingStates = vocabulary({
   DROPPED: { zh: '不再需要整改', en: 'No longer to be put right' },
 })
 
-/** As `explain` in rules/appraisal/feedback.ts gives it. No single mark stands in it. */
+/** One line of feedback, from `explain` in rules/appraisal/feedback.ts. Contains no individual expert's mark. */
 const ToldLine = z.object({
   code: z.string(),
   heading: z.string().nullable(),
@@ -49,7 +52,7 @@ const ToldLine = z.object({
 })
 
 export const Feedback = z.object({
-  /** Of the version, from 1. */
+  /** Version number, starting at 1. */
   number: z.int(),
   lines: z.array(ToldLine),
   total: z.int(),
@@ -62,31 +65,31 @@ export const Feedback = z.object({
   changes: z.array(Sentence),
 })
 
-/** 整改事项. */
+/** A rectification item (整改事项). */
 export const Mending = z.object({
   code: z.string(),
   name: z.string(),
-  /** What was found. */
+  /** The problem that the assessment found. */
   problem: Sentence,
   state: z.enum(mendingStates),
-  /** What the records show today, or what the unit has reported. */
+  /** Current status, from today's records or from the unit's report. */
   stands: Sentence.nullable(),
-  /** Null where the records show it and nobody reports. */
+  /** Null if progress is read from the records, so that the unit need not report. */
   caseId: Id.nullable(),
 })
 
 export const Result = z.object({
   state: z.enum(resultStates),
-  /** The newest first. */
+  /** Newest first. */
   versions: z.array(Feedback.extend({ toldOn: Day, byName: z.string() })),
-  /** What the records showed when its session began. */
+  /** The values from the records when the session began. */
   measured: z.record(z.string(), z.number().nullable()),
   /** The last day for an appeal; null when none can be made. */
   appealUntil: Day.nullable(),
   appeals: z.array(
     z.object({
       caseId: Id,
-      /** The version it is against. */
+      /** The result version under appeal. */
       number: z.int(),
       code: z.string(),
       grounds: z.string(),
@@ -96,11 +99,11 @@ export const Result = z.object({
     }),
   ),
   mending: z.array(Mending),
-  /** What the same office asked this unit to put right a year before. */
+  /** The rectification items that the same office gave this unit the year before. */
   lastYear: z.array(Mending),
 })
 
-/** What an appeal is about: the answer `about` of its form. */
+/** The subject of an appeal: the `about` field of the appeal form. */
 export const Appealed = z.strictObject({ sessionId: Id, number: z.int(), code: IndicatorCode })
 
 const ofUnit = {
@@ -115,20 +118,20 @@ export const listResults = operation({
   method: 'GET',
   ...assessing,
   path: `${assessing.path}/results`,
-  summary: { zh: '各单位的等次和反馈情况，按区划排列', en: 'The band of each unit and how it stands, in the order of areas' },
+  summary: { zh: '查询各单位的等次和反馈情况', en: "List each unit's band and result status, sorted by area" },
   returns: z.object({
     items: z.array(
       z.object({
         sessionId: Id,
         unitName: z.string(),
         state: z.enum(resultStates),
-        /** As it was last told; before that, as it would be. */
+        /** The band last sent to the unit; before that, the draft band. */
         band: z.enum(bands).nullable(),
         appealUntil: Day.nullable(),
         seen: Version,
       }),
     ),
-    /** What keeps the assessment from being closed. */
+    /** The reason why the assessment cannot be closed yet. */
     obstacle: Sentence.nullable(),
   }),
 })
@@ -137,11 +140,11 @@ export const getResult = operation({
   id: 'assessments.getResult',
   method: 'GET',
   ...ofUnit,
-  summary: { zh: '一个单位的考核结果，和将要反馈的内容', en: 'The result of a unit, and what it would be told now' },
+  summary: { zh: '查询单位的考核结果和待反馈内容', en: "Get a unit's result and draft feedback" },
   returns: Result.extend({
-    /** Null when there is nothing to tell. */
+    /** Null when there is no feedback to send. */
     draft: Feedback.nullable(),
-    /** Goes on with whatever the result rests on. */
+    /** A version that increases whenever an input of the result changes. */
     seen: Version,
     findings: z.array(z.object({ code: z.string(), value: z.int(), reason: z.string(), byName: z.string(), byAppeal: z.boolean() })),
   }),
@@ -152,7 +155,7 @@ export const listResultRows = operation({
   method: 'GET',
   ...ofUnit,
   path: `${ofUnit.path}/rows`,
-  summary: { zh: '结果里一个数字背后的记录', en: 'The rows behind a figure of a result' },
+  summary: { zh: '查询考核结果的明细记录', en: 'List the records behind a figure in a result' },
   query: FactQuery,
   returns: FactRows,
 })
@@ -161,10 +164,10 @@ export const putFinding = operation({
   id: 'assessments.putFinding',
   method: 'PUT',
   path: `${ofUnit.path}/findings/:findingId`,
-  summary: { zh: '认定没有公式的扣分、加分或一票否决', en: 'Find a deduction, a bonus or a veto that has no formula' },
+  summary: { zh: '认定没有公式的扣分、加分或一票否决', en: 'Record a deduction, bonus or veto that has no formula' },
   access: ofUnit.access,
   params: idParams('organisationId', 'sessionId', 'findingId'),
-  /** `value`: points; for a veto 1. Nought takes an earlier finding back. */
+  /** `value` is the points, or 1 for a veto. Zero withdraws an earlier finding. */
   body: z.strictObject({ code: IndicatorCode, value: Points, reason: line(500) }),
   returns: Done,
   fails: ['WRONG_STATE', 'SAME_PERSON', 'ID_TAKEN'],
@@ -175,7 +178,7 @@ export const tellResult = operation({
   method: 'POST',
   ...ofUnit,
   path: `${ofUnit.path}/telling`,
-  summary: { zh: '向一个单位反馈结果', en: 'Tell a unit its result' },
+  summary: { zh: '向单位反馈考核结果', en: 'Send a unit its result' },
   body: z.strictObject({ seen: Version, strengths: text(6000), help: text(20_000), toMend: z.array(IndicatorCode).max(80) }),
   returns: Done,
   fails: ['WRONG_STATE', 'STALE_VERSION', 'SAME_PERSON'],
@@ -186,7 +189,7 @@ export const tellResults = operation({
   method: 'POST',
   ...assessing,
   path: `${assessing.path}/results`,
-  summary: { zh: '按拟好的意见向多个单位反馈结果', en: 'Tell several units their results, in the words that are proposed' },
+  summary: { zh: '按拟定意见批量反馈考核结果', en: 'Send several units their results with the draft feedback' },
   body: z.strictObject({
     units: z
       .array(z.strictObject({ sessionId: Id, seen: Version }))
@@ -202,7 +205,7 @@ export const getResultPaper = operation({
   method: 'GET',
   ...ofUnit,
   path: `${ofUnit.path}/paper`,
-  summary: { zh: '反馈意见书（PDF）', en: 'The letter that tells a unit its result, as PDF' },
+  summary: { zh: '下载考核反馈意见书（PDF）', en: "Download a unit's feedback letter (PDF)" },
   query: whichVersion,
   returns: z.unknown(),
   fails: ['WRONG_STATE', 'BUSY'],
@@ -214,8 +217,8 @@ export const closeAssessment = operation({
   ...assessing,
   path: `${assessing.path}/closing`,
   summary: {
-    zh: '结束考核：结果不再改变，专家的岗位终止',
-    en: 'Close the assessment: no result changes any more, and the posts of experts end',
+    zh: '结束考核（锁定结果，终止专家岗位）',
+    en: "Close an assessment, locking its results and ending the experts' posts",
   },
   body: z.strictObject({}),
   returns: Done,
@@ -227,7 +230,7 @@ export const getAssessmentArchive = operation({
   method: 'GET',
   ...assessing,
   path: `${assessing.path}/archive`,
-  summary: { zh: '已结束的考核的全部档案，一个带签名的压缩包', en: 'Everything of a closed assessment as one signed zip' },
+  summary: { zh: '下载已结束考核的档案（带签名的压缩包）', en: 'Download the archive of a closed assessment (signed ZIP)' },
   returns: z.unknown(),
   fails: ['WRONG_STATE', 'SAME_PERSON', 'BUSY'],
 })
@@ -237,7 +240,7 @@ export const getOwnResult = operation({
   method: 'GET',
   ...assessed,
   path: `${assessed.path}/result`,
-  summary: { zh: '本组织的考核结果，逐项说明', en: 'The result of this organisation, point by point' },
+  summary: { zh: '查询本组织的考核结果', en: "Get my organisation's result by indicator" },
   returns: Result,
 })
 
@@ -246,7 +249,7 @@ export const getOwnResultPaper = operation({
   method: 'GET',
   ...assessed,
   path: `${assessed.path}/result/paper`,
-  summary: { zh: '本组织的反馈意见书（PDF）', en: 'The letter that tells this organisation its result, as PDF' },
+  summary: { zh: '下载本组织的反馈意见书（PDF）', en: "Download my organisation's feedback letter (PDF)" },
   query: whichVersion,
   returns: z.unknown(),
   fails: ['WRONG_STATE', 'BUSY'],
@@ -258,7 +261,7 @@ export const acceptResult = operation({
   id: 'assessments.acceptResult',
   method: 'POST',
   path: `${assessed.path}/result/acceptance`,
-  summary: { zh: '负责人表示对结果没有异议，不再申诉', en: 'Whoever heads the unit has no objection, and will not appeal' },
+  summary: { zh: '负责人确认考核结果并放弃申诉', en: 'Accept the result as head of the unit and waive the appeal' },
   access: {
     may: 'decide:case',
     within: 'organisationId',
@@ -276,6 +279,6 @@ export const listLastYear = operation({
   method: 'GET',
   ...scoring,
   path: `${scoring.path}/last-year`,
-  summary: { zh: '这个单位上一年的整改事项，和现在的情况', en: 'What this unit was to put right a year before, and how it stands' },
+  summary: { zh: '查询单位上年度整改事项及进展', en: "List a unit's rectification items from last year with their status" },
   returns: z.object({ items: z.array(Mending) }),
 })

@@ -1,4 +1,4 @@
-/** The scheme of an assessment: drafted, simulated, commented on, published; and how a unit stands by it. */
+/** Assessment schemes: drafting, simulation, consultation and publication, and a unit's score under a scheme. */
 import { z } from 'zod'
 import { assessed, assessing, Assessment, bands, Reckoning, Scheme } from './assessments.ts'
 import { FactQuery, FactRows, UnitStanding } from './facts.ts'
@@ -11,7 +11,7 @@ export const schemeSources = vocabulary({
   STANDARD: { zh: '照通用方案起草', en: 'Draft from the standard scheme' },
 })
 
-/** What is to be done next, as it stands on the button. */
+/** Button labels for the next step. */
 export const schemeSteps = vocabulary({
   MEND: { zh: '修改方案', en: 'Mend the scheme' },
   SIMULATE: { zh: '试算', en: 'Simulate' },
@@ -23,15 +23,18 @@ export const schemeSteps = vocabulary({
 
 /** Why a scheme cannot be published. */
 export const SchemeFault = z.object({
-  /** Of its indicator in the list, from 0; null when it is of the whole. */
+  /** Zero-based index of the indicator; null if the fault concerns the whole scheme. */
   place: z.int().nullable(),
   field: z.string(),
   says: Sentence,
-  /** The characters of the field that it speaks of. */
+  /** The character range of the fault within the field. */
   span: z.object({ from: z.int(), to: z.int() }).optional(),
 })
 
-/** `twice` of the fields that a unit can be asked for repeat what is on record; `read` figures come from the records instead. */
+/**
+ * Reporting burden. Of the `fields` that a unit may have to fill in, `twice` duplicate existing records. `read` counts the figures taken
+ * from records instead.
+ */
 export const BurdenMeter = z.object({ twice: z.int(), fields: z.int(), read: z.int() })
 
 const Edition = z.int().min(1).max(100_000)
@@ -42,13 +45,13 @@ export const SchemeComment = z.object({
   unitName: z.string(),
   byName: z.string(),
   at: z.string(),
-  /** Null: the unit has none. */
+  /** Null if the unit replied that it has no comment. */
   text: z.string().nullable(),
   answer: z.string().nullable(),
   answeredBy: z.string().nullable(),
 })
 
-/** Last year's records by this scheme, beside the scheme before it. In the order of areas. */
+/** Last year's records scored with this scheme, compared with the previous scheme. Units are sorted by area. */
 export const Simulation = z.object({
   year: z.int(),
   formerTitle: z.string().nullable(),
@@ -65,20 +68,20 @@ export const Simulation = z.object({
 
 export const SchemeWork = z.object({
   assessment: Assessment,
-  /** The number of the version that holds. */
+  /** The current version number. */
   edition: z.int(),
-  /** The newest first. */
+  /** Newest first. */
   editions: z.array(
     z.object({ number: z.int(), byName: z.string(), at: z.string(), changes: z.array(Sentence), isPublished: z.boolean() }),
   ),
-  /** Those that are assessed, and the others directly below; in the order of areas. */
+  /** The assessed units and the other direct subordinates, sorted by area. */
   units: z.array(z.object({ id: Id, name: z.string(), isChosen: z.boolean(), hasSpoken: z.boolean() })),
   faults: z.array(SchemeFault),
-  /** Of this very version. */
+  /** The simulation of the current version, if any. */
   simulation: Simulation.nullable(),
   commentsUntil: Day.nullable(),
   comments: z.array(SchemeComment),
-  /** What is to be done next, and why; null once it is published. */
+  /** The next step and its reason; null once the scheme is published. */
   next: z.object({ step: z.enum(schemeSteps), says: Sentence }).nullable(),
   meter: BurdenMeter,
 })
@@ -88,8 +91,8 @@ export const draftAssessment = operation({
   method: 'PUT',
   ...assessing,
   summary: {
-    zh: '起草一年的考核：照上一年的方案，或照通用方案',
-    en: 'Draft the assessment of a year, from the scheme before or from the standard one',
+    zh: '按上年度方案或通用方案起草年度考核',
+    en: "Draft a year's assessment from the previous or the standard scheme",
   },
   body: z.strictObject({ year: z.int().min(2000).max(2199), from: z.enum(schemeSources) }),
   returns: SchemeWork,
@@ -102,7 +105,7 @@ export const getScheme = operation({
   id: 'assessments.getScheme',
   method: 'GET',
   ...scheme,
-  summary: { zh: '考核方案，和它的版本、问题、试算、意见', en: 'The scheme with its versions, faults, simulation and comments' },
+  summary: { zh: '查询考核方案及其版本、问题、试算和意见', en: 'Get a scheme with its versions, faults, simulation and comments' },
   returns: SchemeWork,
 })
 
@@ -110,7 +113,7 @@ export const putScheme = operation({
   id: 'assessments.putScheme',
   method: 'PUT',
   ...scheme,
-  summary: { zh: '保存方案的新版本；草稿有问题也能保存', en: 'Save a new version; a draft may have faults' },
+  summary: { zh: '保存考核方案的新版本（草稿可含问题）', en: 'Save a new scheme version; a draft may have faults' },
   body: z.strictObject({ title: line(60), scheme: Scheme, unitIds: z.array(Id).max(200), edition: Edition }),
   returns: SchemeWork,
   fails: ['STALE_VERSION', 'SCHEME_LOCKED', 'SCHEME_FAULTY', 'WRONG_STATE'],
@@ -121,7 +124,7 @@ export const checkScheme = operation({
   method: 'POST',
   ...scheme,
   path: `${scheme.path}/check`,
-  summary: { zh: '检查方案有什么问题，不保存', en: 'What is wrong with a scheme; nothing is saved' },
+  summary: { zh: '校验考核方案（不保存）', en: 'Validate a scheme without saving it' },
   body: z.strictObject({ scheme: Scheme }),
   returns: z.object({ faults: z.array(SchemeFault) }),
 })
@@ -131,7 +134,7 @@ export const getSchemeEdition = operation({
   method: 'GET',
   ...scheme,
   path: `${scheme.path}/edition`,
-  summary: { zh: '方案的某一版', en: 'One version of the scheme' },
+  summary: { zh: '查询考核方案的指定版本', en: 'Get one version of a scheme' },
   query: z.strictObject({ number: z.coerce.number().int().min(1).max(100_000) }),
   returns: z.object({ title: z.string(), scheme: Scheme }),
 })
@@ -143,7 +146,7 @@ export const simulateScheme = operation({
   id: 'assessments.simulateScheme',
   ...step,
   path: `${scheme.path}/simulation`,
-  summary: { zh: '用上一年的记录试算这一版', en: 'Simulate this version on the records of the year before' },
+  summary: { zh: '按上年度记录试算考核方案', en: "Simulate a scheme version on last year's records" },
   fails: refused,
 })
 
@@ -159,7 +162,7 @@ export const publishScheme = operation({
   id: 'assessments.publishScheme',
   ...step,
   path: `${scheme.path}/publication`,
-  summary: { zh: '发布这一版', en: 'Publish this version' },
+  summary: { zh: '发布考核方案', en: 'Publish a scheme version' },
   fails: [...refused, 'WRONG_STATE'],
 })
 
@@ -169,7 +172,7 @@ export const listSimulatedRows = operation({
   ...scheme,
   path: `${scheme.path}/simulation/:sessionId/rows`,
   params: idParams('organisationId', 'assessmentId', 'sessionId'),
-  summary: { zh: '试算中一个数字背后的记录', en: 'The rows behind a figure of the simulation' },
+  summary: { zh: '查询试算的明细记录', en: 'List the records behind a figure in the simulation' },
   query: FactQuery,
   returns: FactRows,
 })
@@ -179,7 +182,7 @@ export const answerSchemeComment = operation({
   method: 'POST',
   ...scheme,
   path: `${scheme.path}/answers`,
-  summary: { zh: '答复一条意见', en: 'Answer a comment' },
+  summary: { zh: '答复对考核方案的意见', en: 'Reply to a comment on a scheme' },
   body: z.strictObject({ commentId: Id, answer: line(500) }),
   returns: Done,
   fails: ['WRONG_STATE'],
@@ -190,7 +193,7 @@ export const getUnitStanding = operation({
   method: 'GET',
   ...assessed,
   path: `${assessed.path}/standing`,
-  summary: { zh: '按现有记录，本单位各项指标的情况', en: 'How the unit stands by its records' },
+  summary: { zh: '按现有记录查询本单位各项指标', en: "Get my unit's score from its current records" },
   returns: UnitStanding.extend({ meter: BurdenMeter }),
 })
 
@@ -199,7 +202,7 @@ export const listUnitRows = operation({
   method: 'GET',
   ...assessed,
   path: `${assessed.path}/rows`,
-  summary: { zh: '一个数字背后的记录', en: 'The rows behind a figure' },
+  summary: { zh: '查询本单位指标的明细记录', en: "List the records behind one of my unit's figures" },
   query: FactQuery,
   returns: FactRows,
 })
@@ -209,8 +212,8 @@ export const listOwnSchemeComments = operation({
   method: 'GET',
   ...assessed,
   path: `${assessed.path}/comments`,
-  summary: { zh: '本单位对方案的意见，和答复', en: 'What the unit said of the scheme, and the answers' },
-  /** `until`: null when no comments are taken. */
+  summary: { zh: '查询本单位对方案的意见及答复', en: "List my unit's comments on a scheme, with replies" },
+  /** `until` is null when the scheme is not open for comments. */
   returns: z.object({ until: Day.nullable(), hasSpoken: z.boolean(), items: z.array(SchemeComment) }),
 })
 
@@ -219,7 +222,7 @@ export const commentOnScheme = operation({
   method: 'POST',
   ...assessed,
   path: `${assessed.path}/comments`,
-  summary: { zh: '对方案提意见，或表示没有意见', en: 'Comment on the scheme, or say that there is nothing to say' },
+  summary: { zh: '提交对考核方案的意见或确认无意见', en: 'Comment on a scheme, or confirm that there are no comments' },
   body: z.strictObject({ id: Id, text: line(500).nullable() }),
   returns: Done,
   fails: ['WRONG_STATE', 'ID_TAKEN'],

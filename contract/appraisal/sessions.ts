@@ -1,4 +1,4 @@
-/** The session 考核会 of one unit: how it is held, what each expert notes and gives, and the calibration 合议 that follows. */
+/** A unit's assessment session (考核会): its steps, the experts' notes and marks, and the calibration (合议) afterwards. */
 import { z } from 'zod'
 import { assessed, assessing, Indicator, IndicatorCode, Points, Reckoning, scoring, sessionStates } from './assessments.ts'
 import { FactQuery, FactRow, FactRows, facts, UnitStanding } from './facts.ts'
@@ -18,7 +18,7 @@ export const sessionSteps = vocabulary({
   REOPEN: { zh: '专家组有变，重新评议', en: 'Reopened, since the panel changed' },
 })
 
-/** Where an expert stands. `MISSED`: the office went on without them before they gave. */
+/** An expert's scoring status. `MISSED`: the office continued before the expert submitted marks. */
 export const standings = vocabulary({
   AWAITED: { zh: '未交', en: 'Not given yet' },
   GIVEN: { zh: '已交', en: 'Given' },
@@ -30,7 +30,7 @@ const byIndicator = <T extends z.ZodType>(value: T) =>
   z.record(IndicatorCode, value).refine((all) => Object.keys(all).length <= 80, '最多 80 项 / 80 indicators at most')
 const Written = z.object({ marks: z.record(z.string(), z.int()), reasons: z.record(z.string(), z.string()) })
 
-/** What all three are told of a session. */
+/** The session fields that the office, the experts and the unit can all read. */
 const Held = z.object({
   id: Id,
   title: z.string(),
@@ -38,16 +38,16 @@ const Held = z.object({
   state: z.enum(sessionStates),
   room: z.int().nullable(),
   startsAt: Moment.nullable(),
-  /** Its stated length. */
+  /** Planned length. */
   minutes: z.int().nullable(),
-  /** Really held so far, by the platform's clock; interruptions do not count. */
+  /** Actual duration so far by the server's clock, excluding interruptions. */
   heldSeconds: z.int(),
 })
 
-/** `rows` are the first of `among` gatherings, ordered by id and shuffled by `SeededRandom` with this seed. */
+/** A random sample. All `among` gatherings are sorted by id and shuffled by `SeededRandom` with `seed`; `rows` are the first ones. */
 export const Sample = z.object({ seed: z.string(), among: z.int(), rows: z.array(FactRow.required()) })
 
-/** While it is held: the first `readingMinutes` are for reading, and `item` is the indicator that is being discussed. */
+/** A session in progress. The first `readingMinutes` are for reading; `item` is the indicator under discussion. */
 const Live = Held.extend({
   readingMinutes: z.int(),
   item: z.string().nullable(),
@@ -60,9 +60,9 @@ const Panellist = z.object({
   name: z.string(),
   chairs: z.boolean(),
   standing: z.enum(standings),
-  /** Is anything awaited from them: their marks, or a reason in calibration? */
+  /** True if the expert still has to submit marks, or a reason during calibration. */
   owes: z.boolean(),
-  /** The office waits for them no longer, whether they had given or not. */
+  /** True if the office has stopped waiting for this expert, with or without marks. */
   missed: z.boolean(),
 })
 
@@ -89,16 +89,16 @@ export const Calibration = z.object({
   reckoning: Reckoning,
 })
 
-/** `calibration` is null until all have given their marks. */
+/** `calibration` is null until all experts have submitted their marks. */
 const Progress = { panel: z.array(Panellist), steps: z.array(Step), calibration: Calibration.nullable() }
 
 export const SeatedSession = Live.extend({
   ...Progress,
   version: Version,
-  /** May the caller steer it: the chair, or who took the lead? */
+  /** True if the caller controls the session, as chair or after taking the lead. */
   leads: z.boolean(),
   settles: z.boolean(),
-  /** The caller's own: what they gave, or what stands on their pad. */
+  /** The caller's submitted or draft marks. */
   own: Written,
   notes: z.array(z.object({ id: Id, name: z.string(), isOwn: z.boolean(), code: z.string().nullable(), text: z.string(), at: Moment })),
 })
@@ -111,7 +111,7 @@ export const listMySessions = operation({
   id: 'assessments.listMySessions',
   method: 'GET',
   path: '/organisations/:organisationId/sessions',
-  summary: { zh: '我参加的考核会，按时间排列', en: 'The sessions in which I have a seat, in the order of time' },
+  summary: { zh: '查询本人参加的考核会', en: 'List my sessions as an expert, sorted by time' },
   access: scoring.access,
   params: idParams('organisationId'),
   returns: z.object({ items: z.array(Held.extend({ chairs: z.boolean(), standing: z.enum(standings) })) }),
@@ -121,7 +121,7 @@ export const getSeatedSession = operation({
   id: 'assessments.getSeatedSession',
   method: 'GET',
   path: scoring.path,
-  summary: { zh: '专家看到的考核会', en: 'A session as one of its experts sees it' },
+  summary: { zh: '查询考核会详情（专家）', en: 'Get a session as one of its experts' },
   ...ofExpert,
   returns: SeatedSession,
   fails: whileOpen,
@@ -143,7 +143,7 @@ export const putSessionItem = operation({
   id: 'assessments.putSessionItem',
   method: 'PUT',
   path: `${scoring.path}/item`,
-  summary: { zh: '转到议程的一项，大家跟着走', en: 'Turn to an item of the agenda; all follow' },
+  summary: { zh: '切换考核会的当前议题', en: 'Set the current agenda item for all participants' },
   ...ofExpert,
   body: z.strictObject({ code: IndicatorCode }),
   returns: Done,
@@ -154,7 +154,7 @@ export const drawSessionSample = operation({
   id: 'assessments.drawSessionSample',
   method: 'PUT',
   path: `${scoring.path}/sample`,
-  summary: { zh: '随机抽几份会议记录当场看，只抽一次', en: 'Draw a few records to be looked at live, once' },
+  summary: { zh: '随机抽查会议记录（限一次）', en: 'Draw a random sample of records for live review (once only)' },
   ...ofExpert,
   body: z.strictObject({}),
   returns: Done,
@@ -165,7 +165,7 @@ export const getEvidence = operation({
   id: 'assessments.getEvidence',
   method: 'GET',
   path: `${scoring.path}/evidence`,
-  summary: { zh: '被考核单位各项指标的数字', en: 'The figures of the unit, by indicator' },
+  summary: { zh: '查询被考核单位的指标数据', en: "Get the assessed unit's figures by indicator" },
   ...ofExpert,
   returns: UnitStanding,
   fails: whileOpen,
@@ -175,14 +175,14 @@ export const listEvidenceRows = operation({
   id: 'assessments.listEvidenceRows',
   method: 'GET',
   path: `${scoring.path}/evidence/rows`,
-  summary: { zh: '查阅一个数字背后的记录，被考核单位看得到谁查阅过', en: 'Open the rows behind a figure; the unit sees who did' },
+  summary: { zh: '查阅指标明细（被考核单位可见查阅人）', en: 'List the records behind a figure; the unit sees who read them' },
   ...ofExpert,
   query: FactQuery,
   returns: FactRows,
   fails: ofEvidence,
 })
 
-/** `fact`: behind one of whose rows the gathering stands; without it, it is of the sample. */
+/** `fact` is the fact whose rows include the gathering. Without it, the gathering must be in the sample. */
 export const EvidenceQuery = z.strictObject({ gatheringId: Id, fact: z.enum(facts).optional() })
 
 export const EvidenceRecord = z.object({
@@ -195,7 +195,7 @@ export const EvidenceRecord = z.object({
   minutes: z.string(),
   resolutions: z.array(z.string()),
   pictureIds: z.array(Id),
-  /** Files that cannot be shown without handing them out. */
+  /** Number of files that cannot be shown without a download. */
   otherFiles: z.int(),
 })
 
@@ -203,7 +203,7 @@ export const getEvidenceRecord = operation({
   id: 'assessments.getEvidenceRecord',
   method: 'GET',
   path: `${scoring.path}/evidence/record`,
-  summary: { zh: '查阅一份会议记录，被考核单位看得到谁查阅过', en: 'Open the record of a gathering; the unit sees who did' },
+  summary: { zh: '查阅会议记录（被考核单位可见查阅人）', en: "Get a gathering's record as evidence; the unit sees who read it" },
   ...ofExpert,
   query: EvidenceQuery,
   returns: EvidenceRecord,
@@ -214,7 +214,7 @@ export const getEvidencePicture = operation({
   id: 'assessments.getEvidencePicture',
   method: 'GET',
   path: `${scoring.path}/evidence/picture`,
-  summary: { zh: '看会议记录里的一张照片，被考核单位看得到谁看过', en: 'Look at a picture of a record; the unit sees who did' },
+  summary: { zh: '查阅会议照片（被考核单位可见查阅人）', en: 'Get a picture as evidence; the unit sees who viewed it' },
   ...ofExpert,
   query: EvidenceQuery.extend({ fileId: Id }),
   returns: z.unknown(),
@@ -225,9 +225,9 @@ export const putPad = operation({
   id: 'assessments.putPad',
   method: 'PUT',
   path: `${scoring.path}/pad`,
-  summary: { zh: '暂存我的评分草稿', en: 'Keep the draft of my marks' },
+  summary: { zh: '暂存本人评分草稿', en: 'Save my draft marks' },
   ...ofExpert,
-  /** Only what has changed, so that two devices never undo each other; null takes a mark away. */
+  /** Send only the changes, so that two devices do not overwrite each other. Null removes a mark. */
   body: z.strictObject({ marks: byIndicator(Points.nullable()), reasons: byIndicator(text(300)) }),
   returns: Written,
   fails: [...whileOpen, 'WRONG_STATE', 'ALREADY_GIVEN', 'WENT_ON_WITHOUT'],
@@ -237,7 +237,7 @@ export const giveMarks = operation({
   id: 'assessments.giveMarks',
   method: 'PUT',
   path: `${scoring.path}/marks`,
-  summary: { zh: '提交我的评分', en: 'Give my marks' },
+  summary: { zh: '提交本人评分', en: 'Submit my marks' },
   ...ofExpert,
   offline: true,
   body: z.strictObject({ marks: byIndicator(Points), reasons: byIndicator(text(300)).default({}) }),
@@ -249,11 +249,11 @@ export const putSessionNote = operation({
   id: 'assessments.putSessionNote',
   method: 'PUT',
   path: `${scoring.path}/notes/:noteId`,
-  summary: { zh: '记一条笔记', en: 'Take a note' },
+  summary: { zh: '添加考核会笔记', en: 'Add a session note' },
   access: scoring.access,
   params: idParams('organisationId', 'sessionId', 'noteId'),
   offline: true,
-  /** `at`: by the device's clock, which an act corrects; without it, now. */
+  /** `at` is the device time, corrected for clock skew when sent as an offline command. Default: now. */
   body: z.strictObject({ code: IndicatorCode.nullable(), text: line(1000), at: Moment.optional() }),
   returns: Done,
   fails: [...whileOpen, 'ID_TAKEN', 'TOO_MANY_NOTES'],
@@ -263,7 +263,7 @@ export const calibrateMark = operation({
   id: 'assessments.calibrateMark',
   method: 'PUT',
   path: `${scoring.path}/changes/:changeId`,
-  summary: { zh: '合议时调整我的一项评分，或说明理由', en: 'In calibration: change one of my marks, or give its reason' },
+  summary: { zh: '合议时调整本人评分或说明理由', en: 'Change or explain one of my marks during calibration' },
   access: scoring.access,
   params: idParams('organisationId', 'sessionId', 'changeId'),
   body: z.strictObject({ code: IndicatorCode, mark: Points, reason: line(300) }),
@@ -275,9 +275,9 @@ export const settleSession = operation({
   id: 'assessments.settleSession',
   method: 'PUT',
   path: `${scoring.path}/settlement`,
-  summary: { zh: '组长确定专家组的评分', en: 'The chair settles the marks of the panel' },
+  summary: { zh: '组长确定专家组的评分', en: "Finalise the panel's marks as chair" },
   ...ofExpert,
-  /** As the chair saw it. */
+  /** The session version that the chair saw. */
   body: z.strictObject({ version: Version }),
   returns: Done,
   fails: [...whileOpen, 'WRONG_STATE', 'NOT_LEADING', 'REASON_NEEDED', 'STALE_VERSION', 'WENT_ON_WITHOUT', 'SAME_PERSON'],
@@ -287,10 +287,10 @@ export const listProgress = operation({
   id: 'assessments.listProgress',
   method: 'GET',
   path: `${assessing.path}/progress`,
-  summary: { zh: '各场考核会到了哪一步，谁交了评分', en: 'How far each session is, and who has given their marks' },
+  summary: { zh: '查询各场考核会及评分进度', en: 'List the progress of each session and its experts' },
   access: assessing.access,
   params: assessing.params,
-  /** In the order of areas. */
+  /** Sorted by area. */
   returns: z.object({ items: z.array(Held.extend(Progress)) }),
   fails: ['NOT_FOUND'],
 })
@@ -299,7 +299,7 @@ export const goOnWithout = operation({
   id: 'assessments.goOnWithout',
   method: 'PUT',
   path: `${assessing.path}/progress/:sessionId/missed`,
-  summary: { zh: '写明原因，不再等一位专家', en: 'Go on without an expert, with a reason' },
+  summary: { zh: '登记不再等待的专家及原因', en: 'Continue a session without an expert, giving a reason' },
   access: assessing.access,
   params: idParams('organisationId', 'assessmentId', 'sessionId'),
   body: z.strictObject({ accountId: Id, reason: line(200) }),
@@ -312,8 +312,8 @@ export const getOwnSession = operation({
   method: 'GET',
   path: `${assessed.path}/session`,
   summary: {
-    zh: '本组织的考核会：进行到哪一项，专家查阅了什么',
-    en: 'The session of this organisation: which item it is at, and what the experts opened',
+    zh: '查询本组织考核会的进度和专家查阅记录',
+    en: "Get my organisation's session with the evidence that experts viewed",
   },
   access: assessed.access,
   params: assessed.params,

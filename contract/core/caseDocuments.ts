@@ -1,4 +1,4 @@
-/** What is fetched from a case as a file: the papers that its steps give, and the files that stand in its answers. */
+/** Case downloads: the documents that steps generate, and the files attached to forms. */
 import { z } from 'zod'
 import { reading, takeFollowedStep } from './cases.ts'
 import { operation } from '../operation.ts'
@@ -8,7 +8,7 @@ export const getMyCasePaper = operation({
   id: 'cases.getMyCasePaper',
   method: 'GET',
   path: '/me/cases/:caseId/papers/:entryId',
-  summary: { zh: '我的办件的一份文书（PDF）', en: 'A paper of my case (PDF)' },
+  summary: { zh: '下载本人办件的文书（PDF）', en: 'Download a document of my case (PDF)' },
   access: { self: true },
   params: idParams('caseId', 'entryId'),
   returns: z.unknown(),
@@ -19,7 +19,7 @@ export const getFollowedPaper = operation({
   id: 'cases.getFollowedPaper',
   method: 'GET',
   path: '/followed/:number/papers/:entryId',
-  summary: { zh: '凭编号和查询码取一份文书（PDF）', en: 'A paper of a case, by number and secret (PDF)' },
+  summary: { zh: '凭编号和查询码下载文书（PDF）', en: 'Download a case document by case number and receipt code (PDF)' },
   access: { secret: true },
   params: takeFollowedStep.params,
   returns: z.unknown(),
@@ -30,14 +30,14 @@ export const getCasePaper = operation({
   id: 'cases.getCasePaper',
   method: 'GET',
   path: '/organisations/:organisationId/cases/:caseId/papers/:entryId',
-  summary: { zh: '办件的一份文书（PDF）', en: 'A paper of a case (PDF)' },
+  summary: { zh: '下载办件文书（PDF）', en: 'Download a case document (PDF)' },
   access: reading,
   params: idParams('organisationId', 'caseId', 'entryId'),
   returns: z.unknown(),
   fails: ['NOT_FOUND', 'ENDED'],
 })
 
-const aFile = { zh: '办件里的一个文件', en: 'A file in a case' }
+const aFile = { zh: '下载办件附件', en: 'Download a case attachment' }
 
 export const getMyCaseFile = operation({
   id: 'cases.getMyCaseFile',

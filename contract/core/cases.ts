@@ -3,19 +3,22 @@ import { z } from 'zod'
 import { operation } from '../operation.ts'
 import { Day, Id, idParams, line, Moment, Month, page, PageQuery, Sentence, Version } from '../schemas.ts'
 
-/** Answers by field, in the shapes of procedures/engine/procedure.ts. */
+/** Form values by field name. Their types are in procedures/engine/procedure.ts. */
 const Answers = z.record(z.string().max(60), z.unknown())
 
 const Opening = z.strictObject({
   procedure: z.string().max(60),
   version: z.int().min(1),
-  /** Where the person lives: the township or the village, twelve digits. Not asked where an organisation answers. */
+  /** Twelve-digit code of the applicant's township or village. Not needed when an organisation handles the case. */
   areaCode: z
     .string()
     .regex(/^\d{12}$/, '区划代码是 12 位数字 / an area code has twelve digits')
     .optional(),
   answers: Answers,
-  /** Made by the device: with the number of the case it opens this case to whoever holds the receipt. The platform keeps its hash. */
+  /**
+   * The receipt code, generated on the device. With the case number it gives the receipt's holder access to the case. The server stores
+   * only its hash.
+   */
   secret: z
     .string()
     .regex(/^[2-9A-HJ-NP-Z]{10}$/, '查询码是 10 位字母和数字 / ten letters and digits')
@@ -25,7 +28,7 @@ const Opening = z.strictObject({
 const Step = z.strictObject({
   step: z.string().max(60),
   answers: Answers.default({}),
-  /** How many entries the person had seen: an office does not act on what has changed since. */
+  /** The number of entries that the caller saw. Prevents an office from acting on a case that has changed since. */
   seen: Version,
 })
 
@@ -33,24 +36,24 @@ const Entry = z.object({
   id: Id,
   step: z.string(),
   words: Sentence,
-  /** Who took it: an office, never a person; among the members of an organisation their name. */
+  /** The office that took the step. A person's name appears only among the members of an organisation. */
   by: Sentence,
-  /** The superior of the organisation, where the step was its own: it signs the paper. */
+  /** The superior organisation, if it took the step. It signs the document. */
   superior: z.string().optional(),
   on: Day,
-  /** When it was written down: whoever looks back on an emergency needs the minutes. Absent on a phone, for what has not arrived yet. */
+  /** When the entry was recorded; the review of an emergency needs the exact time. Absent on a phone until the entry is synced. */
   at: Moment.optional(),
-  /** What it says, by the fields of `form`; personal answers are masked for offices. */
+  /** The values of the fields of `form`. Personal data is masked for offices. */
   answers: Answers,
   form: z.string().nullable(),
-  /** The paper it gave. */
+  /** Title of the document that the step generated. */
   paper: Sentence.nullable(),
 })
 
 export const Case = z.object({
   id: Id,
   county: z.string(),
-  /** The place it concerns; absent while it waits on the phone. */
+  /** The area that the case concerns. Absent on a phone until the case is synced. */
   areaCode: z.string().optional(),
   /** County, year, month and seven digits. */
   number: z.string(),
@@ -66,7 +69,10 @@ export const Case = z.object({
   office: z.string(),
   /** The party organisation to which it belongs. */
   organisationId: Id.nullable(),
-  /** Whom it waits for, and until when; `time`, such as 14:05, only where minutes were given; `stands`, only where that is not the state of the case. */
+  /**
+   * The parties who must act next, with deadlines. `time` (such as 14:05) is set only for limits in minutes. `stands` is the party's
+   * status, set only if it differs from the case's state.
+   */
   waitsFor: z.array(
     z.object({
       name: Sentence,
@@ -78,24 +84,27 @@ export const Case = z.object({
       yours: z.boolean(),
     }),
   ),
-  /** Present while the office that is waited for has no staff: who stands in for it, or that no office does. */
+  /** Set while the responsible office has no staff. Names the stand-in office, or says that there is none. */
   notice: Sentence.optional(),
-  /** While nobody is waited for: the last day on which it stands where it does. */
+  /** Set while no party has to act: the last day on which the case stays in its current state. */
   until: Day.optional(),
-  /** It only waits for a day that was agreed: then those alone who act on that day are named above. */
+  /** True if the case only waits for an agreed day. `waitsFor` then lists only the parties who act on that day. */
   agreed: z.boolean(),
-  /** When it will be done, with the arithmetic. */
+  /** The deadlines, each with its calculation. */
   clocks: z.array(z.object({ words: Sentence, sentence: Sentence, due: Day.nullable(), provisional: z.boolean() })),
-  /** Of one thing in life: its items that have begun, each a case of its own, which the secret of this one opens too. */
+  /** For a life-event bundle (一件事): the items that have started. Each is a separate case, which this case's receipt code also opens. */
   parts: z.array(z.object({ id: Id, number: z.string(), words: Sentence, stateWords: Sentence })).optional(),
   entries: z.array(Entry),
-  /** `here`: the reader may erase what it says of people; `erased`: that was done. */
+  /** State of the personal data. `here`: the caller may erase it. `erased`: it has been erased. */
   personal: z.enum(['kept', 'here', 'erased']),
-  /** One of its papers is a certificate (contract/core/certificates.ts). */
+  /** True if one of the documents is a certificate (contract/core/certificates.ts). */
   certified: z.boolean().optional(),
-  /** For an office: other open cases of the same person for the same thing, in whatever county. */
+  /** For an office: the same person's other open cases for the same service, in any county. */
   alike: z.array(z.string()),
-  /** What the reader may do now. `quiet`: nobody waits for it. `again`: its form comes filled in with what was said before. */
+  /**
+   * The steps that the caller may take now. `quiet`: the case does not wait for this step. `again`: the form is prefilled with the earlier
+   * values.
+   */
   steps: z.array(z.object({ step: z.string(), words: Sentence, form: z.string().nullable(), quiet: z.boolean(), again: z.boolean() })),
 })
 
@@ -106,33 +115,33 @@ const Row = z.object({
   procedure: z.string(),
   words: Sentence,
   /**
-   * Whom it is about; at an organisation, of a case that is about nobody else, the member who asks. Empty where the reader may only know that there is such a
-   * case.
+   * Name of the case's subject, or of the applying member if an organisation's case has no other subject. Empty if the caller may only know
+   * that the case exists.
    */
   name: z.string(),
   state: z.string(),
   stateWords: Sentence,
   openedOn: Day,
-  /** How many entries it has: whoever takes a step in many says what they had seen of each. */
+  /** Number of entries. A bulk step sends it back as `seen`. */
   entries: z.int(),
-  /** When this office is to have done its part, or the case is to be done. */
+  /** The deadline of this office's part, or of the case. */
   due: Day.nullable(),
-  /** The time of that day, such as 14:05, where minutes were given. */
+  /** Time of day of the deadline, such as 14:05. Set only for limits in minutes. */
   time: z.string().optional(),
-  /** That day was agreed: nobody has to do anything before. */
+  /** True if `due` is an agreed day, so no action is needed before it. */
   agreed: z.boolean(),
   late: z.boolean(),
   /** Absent while it is open. */
   ended: z.literal(true).optional(),
-  /** Answers to the questions that lists show. */
+  /** The form values that lists display. */
   said: Answers,
-  /** What the reader may say there, for themselves or for a member of their branch. */
+  /** The steps that the caller may take for themselves or for a member of their branch. */
   steps: z.array(z.object({ step: z.string(), words: Sentence })),
-  /** The step that this office may take in many such cases together. */
+  /** The step that this office may take in bulk. */
   bulk: z.object({ step: z.string(), words: Sentence }).nullable(),
 })
 
-/** 532530-2612-0123456: easier to read out. */
+/** Formats a case number as 532530-2612-0123456, which is easier to read aloud. */
 export const numberInParts = (number: string): string => `${number.slice(0, 6)}-${number.slice(6, 10)}-${number.slice(10)}`
 
 const refusals = ['NOT_FOUND', 'WRONG_STATE', 'SAME_PERSON', 'STALE_VERSION', 'ID_TAKEN']
@@ -141,7 +150,7 @@ export const listMyCases = operation({
   id: 'cases.listMyCases',
   method: 'GET',
   path: '/me/cases',
-  summary: { zh: '我的办件', en: 'What I have applied for' },
+  summary: { zh: '查询本人办件列表', en: 'List my cases' },
   access: { self: true },
   returns: z.object({ items: z.array(Row) }),
 })
@@ -150,7 +159,7 @@ export const openMyCase = operation({
   id: 'cases.openMyCase',
   method: 'PUT',
   path: '/me/cases/:caseId',
-  summary: { zh: '申请办一件事', en: 'Apply for something' },
+  summary: { zh: '提交办件申请', en: 'Submit an application' },
   access: { self: true },
   offline: true,
   params: idParams('caseId'),
@@ -163,7 +172,7 @@ export const getMyCase = operation({
   id: 'cases.getMyCase',
   method: 'GET',
   path: '/me/cases/:caseId',
-  summary: { zh: '我的一个办件', en: 'One thing I have applied for' },
+  summary: { zh: '查询本人办件详情', en: 'Get one of my cases' },
   access: { self: true },
   params: idParams('caseId'),
   returns: Case,
@@ -174,7 +183,7 @@ export const moveMyCase = operation({
   id: 'cases.moveMyCase',
   method: 'PUT',
   path: '/me/cases/:caseId/steps/:entryId',
-  summary: { zh: '补正或撤回我的申请', en: 'Send what was missing, or withdraw' },
+  summary: { zh: '补正或撤回本人申请', en: 'Supplement or withdraw my application' },
   access: { self: true },
   offline: true,
   params: idParams('caseId', 'entryId'),
@@ -190,7 +199,7 @@ export const followCase = operation({
   id: 'cases.followCase',
   method: 'GET',
   path: '/followed/:number',
-  summary: { zh: '凭编号和查询码看办到哪一步', en: 'See where a case stands, by number and secret' },
+  summary: { zh: '凭编号和查询码查询办件进度', en: 'Track a case by case number and receipt code' },
   access: { secret: true },
   params: numbered,
   returns: Case,
@@ -201,7 +210,7 @@ export const takeFollowedStep = operation({
   id: 'cases.takeFollowedStep',
   method: 'PUT',
   path: '/followed/:number/steps/:entryId',
-  summary: { zh: '凭编号和查询码补正或撤回', en: 'Send what was missing or withdraw, by number and secret' },
+  summary: { zh: '凭编号和查询码补正或撤回', en: 'Supplement or withdraw an application by case number and receipt code' },
   access: { secret: true },
   params: numbered.extend({ entryId: Id }),
   body: Step,
@@ -218,7 +227,7 @@ const party = {
   BRANCH_SECRETARY: below,
   RECORDER: below,
 } as const
-/** Each office does its own part, whoever stands above it. Who takes which step is said by the procedure. */
+/** Access rule for taking steps. An office acts only for itself, not for its subordinates. The procedure defines who takes each step. */
 export const acting = {
   may: 'take:case',
   within: 'organisationId',
@@ -234,7 +243,7 @@ export const listOpenable = operation({
   id: 'cases.listOpenable',
   method: 'GET',
   path: '/organisations/:organisationId/procedures',
-  summary: { zh: '本单位自己可以发起哪些事', en: 'What an organisation or an office can begin itself' },
+  summary: { zh: '查询本单位可发起的事项', en: 'List the procedures that an organisation or office can start' },
   access: acting,
   params: idParams('organisationId'),
   returns: z.object({ codes: z.array(z.string()) }),
@@ -244,34 +253,38 @@ export const listCases = operation({
   id: 'cases.listCases',
   method: 'GET',
   path: '/organisations/:organisationId/cases',
-  summary: { zh: '本单位的办件', en: 'Cases of an office' },
+  summary: { zh: '查询本单位办件列表', en: "List an office's cases" },
   access: reading,
   params: idParams('organisationId'),
   query: PageQuery.extend({
     /**
-     * `waiting`: those that wait for this office, the first due first · `all`: those it had a hand in · the others: as they are counted (../portal/measures.ts), received
-     * here or below, at a department those it had a hand in; `opened` and `closed` in a month.
+     * - `waiting`: cases that wait for this office, earliest deadline first.
+     * - `all`: cases that this office has worked on.
+     * - Other views match the counts in ../portal/measures.ts: cases received here or below, or for a department the cases it has worked
+     * on. `opened` and `closed` cover one month.
      */
     view: z.enum(['waiting', 'all', 'open', 'late', 'opened', 'closed']).default('waiting'),
-    /** The running month unless told. */
+    /** Default: the current month. */
     month: Month.optional(),
     procedure: z.string().max(60).optional(),
-    /** The procedures of one line of figures (../portal/measures.ts). */
+    /** Only the procedures of one statistics group (../portal/measures.ts). */
     system: z.string().max(60).optional(),
     state: z.string().max(60).optional(),
-    /** The answer by which such cases are filed: the year. */
+    /** Filters by the form value under which the procedure files its cases, such as the year. */
     filed: z.string().max(60).optional(),
-    /** Those about one thing that was chosen: who enrolled in a class. */
+    /** Only cases about one selected record, such as the enrolments in a class. */
     about: Id.optional(),
-    /** Those of one place and of all within it, by its code of twelve digits. */
+    /** Only cases in this area or its sub-areas (twelve-digit code). */
     area: z
       .string()
       .regex(/^\d{12}$/, '区划代码是 12 位数字 / an area code has twelve digits')
       .optional(),
-    /** The number, the name, the identity number or the telephone of whom it is about; or words of what it is about, among the office's newest 500. */
+    /**
+     * Matches the case number, or the subject's name, identity number or phone. Also searches the topic of the office's newest 500 cases.
+     */
     q: line(60).optional(),
   }),
-  /** `receivedBy`: the place where whoever is above opens it. */
+  /** `receivedBy` is the receiving office. A superior opens the case under this id. */
   returns: page(Row.extend({ receivedBy: Id })),
 })
 
@@ -279,18 +292,21 @@ export const openCase = operation({
   id: 'cases.openCase',
   method: 'PUT',
   path: '/organisations/:organisationId/cases/:caseId',
-  summary: { zh: '在窗口替人申请', en: 'Apply for somebody at the counter' },
+  summary: { zh: '窗口代为提交申请', en: 'Submit an application for a person at the counter' },
   access: acting,
   offline: true,
   params: idParams('organisationId', 'caseId'),
-  /** `number` and `deviceAt` are for somebody who is served; of what an office writes down for itself they are not read. */
+  /** `number` and `deviceAt` apply when serving an applicant. They are ignored for an office's own cases. */
   body: Opening.extend({
     /** The number on the receipt, from a lease of this office. */
     number: CaseNumber.optional(),
-    /** When it was taken: it counts as received then. */
+    /** When the counter took the application. This is the official time of receipt. */
     deviceAt: Moment.optional(),
   }),
-  /** With either of them, the same application that is running already is answered instead of a new case; the receipt leads to it. */
+  /**
+   * If `number` or `deviceAt` is set and the same application is already open, returns that case instead of a new one. The receipt then
+   * leads to it.
+   */
   returns: Case,
   fails: [...refusals, 'NO_OFFICE'],
 })
@@ -299,7 +315,7 @@ export const getCase = operation({
   id: 'cases.getCase',
   method: 'GET',
   path: '/organisations/:organisationId/cases/:caseId',
-  summary: { zh: '一个办件', en: 'One case' },
+  summary: { zh: '查询办件详情', en: 'Get a case' },
   access: reading,
   params: idParams('organisationId', 'caseId'),
   returns: Case,
@@ -310,7 +326,7 @@ export const revealCase = operation({
   id: 'cases.revealCase',
   method: 'GET',
   path: '/organisations/:organisationId/cases/:caseId/personal',
-  summary: { zh: '查看办件里的证件号、电话和账号（留痕）', en: 'See the numbers in a case (recorded)' },
+  summary: { zh: '查看办件中的证件号、电话和账号（留痕）', en: 'Reveal the identity, phone and account numbers in a case (audited)' },
   access: { ...reading, purpose: true },
   params: idParams('organisationId', 'caseId'),
   returns: z.object({ answers: Answers }),
@@ -321,12 +337,12 @@ export const takeStep = operation({
   id: 'cases.takeStep',
   method: 'PUT',
   path: '/organisations/:organisationId/cases/:caseId/steps/:entryId',
-  summary: { zh: '办理一步', en: 'Take a step' },
+  summary: { zh: '提交办理步骤', en: 'Take a step in a case' },
   access: { ...acting, afterEnd: true },
   offline: true,
   params: idParams('organisationId', 'caseId', 'entryId'),
   body: Step.extend({
-    /** When it was taken; that counts for what a counter did on the spot. */
+    /** When the step was taken. Used for steps that a counter completed on the spot. */
     deviceAt: Moment.optional(),
   }),
   returns: Case,
@@ -337,7 +353,7 @@ export const takeSteps = operation({
   id: 'cases.takeSteps',
   method: 'PUT',
   path: '/organisations/:organisationId/steps/:batchId',
-  summary: { zh: '一次办理多个办件的同一步，逐件成功或说明原因', en: 'Take one step in many cases; each is done or says why not' },
+  summary: { zh: '批量办理同一步骤，逐件返回结果', en: 'Take the same step in several cases, with a result for each' },
   access: { ...acting, afterEnd: true },
   params: idParams('organisationId', 'batchId'),
   body: z.strictObject({
@@ -355,17 +371,17 @@ export const eraseCase = operation({
   id: 'cases.eraseCase',
   method: 'DELETE',
   path: '/organisations/:organisationId/cases/:caseId',
-  summary: { zh: '清除办件中的个人信息（留痕，不能恢复）', en: 'Erase what a case says of people (recorded, for good)' },
+  summary: { zh: '清除办件中的个人信息（留痕，不能恢复）', en: 'Erase the personal data in a case (audited, irreversible)' },
   access: { may: 'erase:case', within: 'organisationId', purpose: true, expect: { AGENCY_HEAD: ['own'] } },
   params: idParams('organisationId', 'caseId'),
   returns: z.object({
-    /** From this day on no backup holds it either. */
+    /** The day from which no backup contains the data either. */
     gone: Day,
   }),
   fails: ['NOT_FOUND', 'WRONG_STATE', 'PURPOSE_NEEDED'],
 })
 
-/** How a phone speaks of a case that has not arrived yet. */
+/** Labels that a phone shows for a case that is not yet synced. */
 export const onItsWay = {
   state: { zh: '已存在本机，有网络时自动送出', en: 'Kept on this phone; it is sent when there is a network' },
   opening: { zh: '申请', en: 'Applied' },

@@ -1,4 +1,7 @@
-/** 证照: the paper of a case that is signed and verifies (docs/certificates.md). It is fetched as every paper of a case is (contract/core/cases.ts). */
+/**
+ * Certificates (证照): signed, verifiable case documents (docs/certificates.md). They are downloaded like other case documents
+ * (contract/core/caseDocuments.ts).
+ */
 import { z } from 'zod'
 import { acting, reading } from './cases.ts'
 import { operation } from '../operation.ts'
@@ -13,23 +16,23 @@ export const certificateStates = vocabulary({
 })
 
 export const Certificate = z.object({
-  /** The entry of the case whose paper it is; once it was taken back, that paper is the decision. */
+  /** The case entry that generated the certificate. After revocation, its document is the revocation decision. */
   entryId: Id,
   title: Sentence,
   office: z.string(),
   state: z.enum(certificateStates).exclude(['REPLACED']),
-  /** 1, and one more each time it was issued again. */
+  /** Starts at 1 and increases with each reissue. */
   edition: z.int(),
   validFrom: Day,
-  /** The last day; null: it does not end. */
+  /** The last valid day; null if the certificate never expires. */
   validUntil: Day.nullable(),
-  /** Each time it was issued again or taken back, the first first. `reason` is empty once the case was erased. */
+  /** Reissues and revocation, oldest first. `reason` is empty after the case is erased. */
   changes: z.array(z.object({ state: z.enum(certificateStates).extract(['REPLACED', 'TAKEN_BACK']), on: Day, reason: z.string() })),
-  /** What the reader may do with it now. */
+  /** The actions available to the caller. `takeBack` means revoke. */
   may: z.object({ reissue: z.boolean(), takeBack: z.boolean() }),
 })
 
-/** Null while the case has given none. */
+/** `certificate` is null until the case has issued one. */
 const OfCase = z.object({ certificate: Certificate.nullable() })
 const Reason = z.strictObject({ reason: line(200) })
 const refusals = ['NOT_FOUND', 'WRONG_STATE', 'ENDED', 'ID_TAKEN']
@@ -38,7 +41,7 @@ export const getMyCertificate = operation({
   id: 'certificates.getMyCertificate',
   method: 'GET',
   path: '/me/cases/:caseId/certificate',
-  summary: { zh: '我的办件发的证照', en: 'The certificate of my case' },
+  summary: { zh: '查询本人办件的证照', en: 'Get the certificate of my case' },
   access: { self: true },
   params: idParams('caseId'),
   returns: OfCase,
@@ -49,7 +52,7 @@ export const getFollowedCertificate = operation({
   id: 'certificates.getFollowedCertificate',
   method: 'GET',
   path: '/followed/:number/certificate',
-  summary: { zh: '凭编号和查询码看证照是否有效', en: 'The certificate of a case, by number and secret' },
+  summary: { zh: '凭编号和查询码查询证照', en: 'Get a certificate by case number and receipt code' },
   access: { secret: true },
   params: z.strictObject({ number: z.string().regex(/^\d{17}$/, '办件编号是 17 位数字 / a case number has 17 digits') }),
   returns: OfCase,
@@ -60,7 +63,7 @@ export const getCertificate = operation({
   id: 'certificates.getCertificate',
   method: 'GET',
   path: '/organisations/:organisationId/cases/:caseId/certificate',
-  summary: { zh: '办件发的证照', en: 'The certificate of a case' },
+  summary: { zh: '查询办件的证照', en: 'Get the certificate of a case' },
   access: reading,
   params: idParams('organisationId', 'caseId'),
   returns: OfCase,
@@ -71,7 +74,7 @@ export const reissueMyCertificate = operation({
   id: 'certificates.reissueMyCertificate',
   method: 'PUT',
   path: '/me/cases/:caseId/certificate/reissues/:actId',
-  summary: { zh: '补发我的证照，原证作废', en: 'Have my certificate issued again; the earlier one is void' },
+  summary: { zh: '补发本人证照（原证作废）', en: 'Reissue my certificate and void the previous one' },
   access: { self: true },
   params: idParams('caseId', 'actId'),
   body: Reason,
@@ -84,8 +87,8 @@ export const reissueCertificate = operation({
   method: 'PUT',
   path: '/organisations/:organisationId/cases/:caseId/certificate/reissues/:actId',
   summary: {
-    zh: '补发证照：发证机关，或替持证人申请的窗口',
-    en: 'Issue a certificate again: its office, or the counter that served its holder',
+    zh: '补发证照（发证机关或代办窗口）',
+    en: 'Reissue a certificate as the issuing office or the counter that served its holder',
   },
   access: acting,
   params: idParams('organisationId', 'caseId', 'actId'),
@@ -98,7 +101,7 @@ export const takeBackCertificate = operation({
   id: 'certificates.takeBackCertificate',
   method: 'PUT',
   path: '/organisations/:organisationId/cases/:caseId/certificate/revocations/:actId',
-  summary: { zh: '撤销证照：发证机关的负责人', en: 'Take a certificate back: the head of the office that issued it' },
+  summary: { zh: '撤销证照（发证机关负责人）', en: 'Revoke a certificate as head of the issuing office' },
   access: {
     may: 'decide:case',
     within: 'organisationId',
@@ -118,7 +121,7 @@ export const getCertificateIssuer = operation({
   path: '/.well-known/jwt-vc-issuer/certificates',
   root: true,
   anySite: true,
-  summary: { zh: '核验证照用的公钥', en: 'Public keys that verify certificates' },
+  summary: { zh: '获取证照核验公钥', en: 'Get the public keys that verify certificates' },
   access: { public: true },
   returns: z.object({
     issuer: z.string(),
@@ -128,14 +131,14 @@ export const getCertificateIssuer = operation({
   }),
 })
 
-/** IETF Token Status List as JWT. Answers with the text. */
+/** Returns an IETF Token Status List as JWT text. */
 export const getCertificateStatuses = operation({
   id: 'certificates.getCertificateStatuses',
   method: 'GET',
   path: '/certificates/:county/:list',
   root: true,
   anySite: true,
-  summary: { zh: '一个县作废和撤销的证照名单（JWT）', en: 'Which certificates of a county were replaced or taken back (JWT)' },
+  summary: { zh: '获取县级证照作废和撤销名单（JWT）', en: "Get a county's list of replaced and revoked certificates (JWT)" },
   access: { public: true },
   params: z.strictObject({ county: County, list: z.coerce.number().int().min(0).max(9999) }),
   returns: z.unknown(),

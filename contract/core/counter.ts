@@ -1,4 +1,4 @@
-/** 窗口: what a counter needs to serve people without a network (docs/adr/0027). What it does there are `openCase` and `takeStep`. */
+/** Operations that prepare a counter (窗口) to work offline (docs/adr/0027). The work itself uses `openCase` and `takeStep`. */
 import { z } from 'zod'
 import { operation } from '../operation.ts'
 import { idParams } from '../schemas.ts'
@@ -13,11 +13,11 @@ export const putLease = operation({
   id: 'cases.putLease',
   method: 'PUT',
   path: '/organisations/:organisationId/leases/:leaseId',
-  summary: { zh: '为窗口的一台电脑领一段办件编号', en: 'Lease a range of case numbers for one computer of a counter' },
+  summary: { zh: '为窗口电脑申领办件编号段', en: 'Lease a range of case numbers for one computer of a counter' },
   access: atCounter,
   params: idParams('organisationId', 'leaseId'),
   body: z.strictObject({ count: z.int().min(1).max(100) }),
-  /** So many numbers from `first` on are this office's for good. They bear the month of the lease, whenever they are used. */
+  /** `count` numbers starting at `first` belong to this office permanently. They contain the month of the lease, even if used later. */
   returns: z.object({ first: z.string(), count: z.int() }),
   fails: ['ID_TAKEN', 'WRONG_STATE'],
 })
@@ -27,11 +27,11 @@ export const getCounterKey = operation({
   method: 'GET',
   path: '/organisations/:organisationId/counter-key',
   summary: {
-    zh: '本单位各窗口在站点主机上互看收件用的钥匙',
-    en: 'The key by which the counters of an office read each other’s notes on a station node',
+    zh: '获取本单位窗口在站点主机上共用的密钥',
+    en: "Get the key with which an office's counters share data on a station node",
   },
   access: atCounter,
   params: idParams('organisationId'),
-  /** For AES-256-GCM, in base64. The same for every clerk of the office; a node never keeps it. */
+  /** An AES-256-GCM key in base64, the same for all clerks of the office. A station node never stores it. */
   returns: z.object({ key: z.string() }),
 })

@@ -1,4 +1,6 @@
-/** The exchange between the two zones 内外网交换: pairing, packages that are made, approved and carried, and what is said of those that arrive. */
+/**
+ * Data exchange between intranet and extranet (内外网交换): pairing the zones, and creating, approving, exporting and importing packages.
+ */
 import { z } from 'zod'
 import { operation } from '../operation.ts'
 import { vocabulary } from '../vocabulary.ts'
@@ -34,7 +36,7 @@ export const findings = vocabulary({
   NOT_RELEASED: { zh: '不准带出', en: 'Not released' },
 })
 
-/** Bytes of a package's file. */
+/** Maximum size of a package file, in bytes. */
 export const mostBytes = 16 * 1024 * 1024
 
 const Finding = z.object({ code: z.enum(findings), sentence: Sentence })
@@ -63,27 +65,30 @@ export const getExchange = operation({
   id: 'exchange.getExchange',
   method: 'GET',
   path: '/exchange',
-  summary: { zh: '内外网交换的情况', en: 'How the exchange stands' },
+  summary: { zh: '查询内外网交换状态', en: 'Get the status of the data exchange' },
   access: carry,
   returns: z.object({
     zone: z.enum(zones),
     /** This zone's public keys as one line of text, and their fingerprint. */
     card: z.string(),
     fingerprint: z.string(),
-    /** Of the other zone. */
+    /** The other zone's fingerprint. */
     pairedWith: z.string().nullable(),
-    /** A card that waits for a second person. */
+    /** A key card that awaits confirmation by a second person. */
     offered: z.object({ by: z.string(), isMine: z.boolean() }).nullable(),
     waiting: z.array(Count),
-    /** What somebody did not let leave; a deletion has no line. */
+    /** Items that an officer withheld from export. `line` is null for a deletion. */
     keptBack: z.array(z.object({ stream: z.string(), key: z.string(), words: Sentence, line: z.string().nullable(), by: z.string() })),
-    /** All that are not known to have arrived, and the latest of the others. */
+    /** All packages without a receipt, plus the latest confirmed ones. */
     packages: z.array(Package),
-    /** The newest that has arrived, those missing before it, and the eight characters that say up to which all are here. */
+    /**
+     * `newest`: the highest package number received. `missing`: the gaps before it. `code`: the eight-character receipt code that confirms
+     * all packages up to its `number`.
+     */
     newest: z.int(),
     missing: z.array(z.int()),
     code: z.object({ number: z.int(), text: z.string() }).nullable(),
-    /** Items that have arrived and are being entered. */
+    /** Number of received items that are still being imported. */
     entering: z.int(),
     refused: z.array(z.object({ words: Sentence, key: z.string(), line: z.string(), why: Sentence })),
     refusedHere: z.int(),
@@ -97,7 +102,7 @@ export const offerCard = operation({
   id: 'exchange.offerCard',
   method: 'PUT',
   path: '/exchange/card',
-  summary: { zh: '录入对方的公钥名片', en: 'Enter the card of the other zone' },
+  summary: { zh: '录入对方的公钥名片', en: "Enter the other zone's public key card" },
   access: carry,
   body: z.strictObject({ card: line(20_000) }),
   returns: Done,
@@ -108,7 +113,7 @@ export const confirmCard = operation({
   id: 'exchange.confirmCard',
   method: 'POST',
   path: '/exchange/card/confirmation',
-  summary: { zh: '由另一人核对指纹，完成配对', en: 'A second person compares the fingerprint, and the zones are paired' },
+  summary: { zh: '由另一人核对指纹，完成配对', en: 'Confirm the fingerprint as the second person, and pair the zones' },
   access: { ...approve, fresh: true },
   body: z.strictObject({ fingerprint: line(60) }),
   returns: Done,
@@ -119,7 +124,7 @@ export const makePackage = operation({
   id: 'exchange.makePackage',
   method: 'PUT',
   path: '/exchange/packages/:packageId',
-  summary: { zh: '把等候的内容打成一个交换包', en: 'Make a package of what waits' },
+  summary: { zh: '将待交换内容生成交换包', en: 'Create a package from the pending items' },
   access: carry,
   params,
   body: z.strictObject({}),
@@ -131,12 +136,15 @@ export const getSummary = operation({
   id: 'exchange.getSummary',
   method: 'GET',
   path: '/exchange/packages/:packageId',
-  summary: { zh: '交换包的内容清单', en: 'What a package holds' },
+  summary: { zh: '查询交换包的内容清单', en: 'Get the contents of a package' },
   access: carry,
   params,
   returns: z.object({
     digest: z.string(),
-    /** Out of the intranet every item, with all its fields; into it the first few of each kind; none once it is emptied. `line` is null for a deletion. */
+    /**
+     * From the intranet: every item with all its fields. To the intranet: the first few items of each kind. No items after the content is
+     * purged. `line` is null for a deletion.
+     */
     parts: z.array(Count.extend({ items: z.array(Which.extend({ line: z.string().nullable(), whole: z.string().nullable() })) })),
   }),
   fails: ['NOT_AT_TOP', 'NOT_FOUND'],
@@ -146,7 +154,7 @@ export const approvePackage = operation({
   id: 'exchange.approvePackage',
   method: 'POST',
   path: '/exchange/packages/:packageId/approval',
-  summary: { zh: '批准交换包（制作人除外）', en: 'Approve a package that somebody else made' },
+  summary: { zh: '批准交换包（制作人除外）', en: 'Approve a package that another officer created' },
   access: approve,
   params,
   body: z.strictObject({ digest: text(64) }),
@@ -158,10 +166,10 @@ export const unpackPackage = operation({
   id: 'exchange.unpackPackage',
   method: 'POST',
   path: '/exchange/packages/:packageId/unpacking',
-  summary: { zh: '退回未批准的包和它后面的包', en: 'Unpack a package that is not approved, and those after it' },
+  summary: { zh: '退回未批准的交换包及其后续包', en: 'Reject an unapproved package and all later ones' },
   access: approve,
   params,
-  /** What is kept back does not go until it is sent anew or put back; the rest waits again. */
+  /** Items in `keptBack` are withheld until they are sent again or requeued. The other items return to the queue. */
   body: z.strictObject({ keptBack: z.array(Which).max(200) }),
   returns: Done,
   fails: ['NOT_AT_TOP', 'WRONG_STATE'],
@@ -171,7 +179,7 @@ export const putBack = operation({
   id: 'exchange.putBack',
   method: 'POST',
   path: '/exchange/waiting',
-  summary: { zh: '让扣下的内容重新等候打包', en: 'Let what was kept back wait again' },
+  summary: { zh: '将暂扣内容恢复为待交换', en: 'Return a withheld item to the queue' },
   access: carry,
   body: Which,
   returns: Done,
@@ -182,7 +190,7 @@ export const getPackageFile = operation({
   id: 'exchange.getPackageFile',
   method: 'GET',
   path: '/exchange/packages/:packageId/file',
-  summary: { zh: '下载已批准的交换包', en: 'Download a package that is approved' },
+  summary: { zh: '下载已批准的交换包', en: 'Download an approved package' },
   access: carry,
   params,
   returns: z.unknown(),
@@ -203,7 +211,7 @@ export const importFile = operation({
   id: 'exchange.importFile',
   method: 'POST',
   path: '/exchange/arrivals',
-  summary: { zh: '导入交换包或回执；有问题的逐一说明', en: 'Import a package or a receipt; whatever is wrong with it is named' },
+  summary: { zh: '导入交换包或回执并返回校验结果', en: 'Import a package or receipt and report any problems' },
   access: carry,
   bodyType: 'bytes',
   bodyLimit: mostBytes,
@@ -215,7 +223,7 @@ export const typeCode = operation({
   id: 'exchange.typeCode',
   method: 'POST',
   path: '/exchange/codes',
-  summary: { zh: '手工输入八位回执码', en: 'Type the eight characters of a receipt' },
+  summary: { zh: '手工输入八位回执码', en: 'Enter an eight-character receipt code' },
   access: carry,
   body: z.strictObject({ code: line(20) }),
   returns: Arrived,
@@ -226,7 +234,7 @@ export const retryRefused = operation({
   id: 'exchange.retryRefused',
   method: 'POST',
   path: '/exchange/retries',
-  summary: { zh: '重试没有入库的内容', en: 'Try again what was refused' },
+  summary: { zh: '重试入库失败的内容', en: 'Retry the items that failed to import' },
   access: carry,
   body: z.strictObject({}),
   returns: Done,

@@ -3,7 +3,7 @@ import { z } from 'zod'
 import { operation } from '../operation.ts'
 import { Sentence } from '../schemas.ts'
 
-/** A condition as a tree that phones run too (procedures/engine/compiledCondition.ts). */
+/** A condition compiled to a tree, which phones can also evaluate (procedures/engine/compiledCondition.ts). */
 const Condition = z.array(z.unknown())
 
 export const Field = z.object({
@@ -21,32 +21,32 @@ export const Field = z.object({
     ])
     .optional(),
   long: z.literal(true).optional(),
-  /** Of a text: digits and hyphens. */
+  /** Text field: only digits and hyphens. */
   telephone: z.literal(true).optional(),
-  /** Of a number: the least and the most. It is whole, unless it may have `fractions`. */
+  /** Number field: minimum and maximum. The value is an integer unless `fractions` is set. */
   between: z.array(z.number()).readonly().optional(),
   fractions: z.literal(true).optional(),
-  /** Of files: the pages of papers, in their order. */
+  /** File field: the files are ordered pages of documents. */
   pages: z.literal(true).optional(),
   optional: z.literal(true).optional(),
-  /** Asked only of a clerk who writes the case down for somebody. */
+  /** Shown only to a clerk who enters the case for an applicant. */
   atCounter: z.literal(true).optional(),
   when: Condition.optional(),
   must: z.object({ hold: Condition, says: Sentence }).optional(),
-  /** Of a day: whoever answers for themselves gives today or a later one. */
+  /** Date field: users who apply for themselves must enter today or later. */
   notBefore: z.literal('today').optional(),
-  /** Of a day, whoever answers: today or later, or today or earlier. */
+  /** Date field, for all users: `ahead` is today or later, `back` is today or earlier. */
   lies: z.enum(['ahead', 'back']).optional(),
-  /** Of a day: the rule that says how far from today it may be. */
+  /** Date field: the rule that limits the distance from today. */
   within: z.string().optional(),
-  /** Of a day: that of the shift which was chosen in this answer. */
+  /** Date field: the date of the shift selected in the named field. */
   dayOf: z.string().optional(),
   ageOf: z.string().optional(),
-  /** Nobody is asked: it comes from what was chosen. */
+  /** Not entered by the user: copied from the selected record. */
   from: z.string().optional(),
-  /** Not asked: a number that follows from the other answers. */
+  /** Not entered by the user: a number calculated from other fields. */
   reckoned: Condition.optional(),
-  /** Not asked: the platform knows it. */
+  /** Not entered by the user: the server supplies the value. */
   brought: z.literal(true).optional(),
   onFile: z.literal(true).optional(),
   listed: z.literal(true).optional(),
@@ -59,19 +59,25 @@ const ProcedureRow = z.object({
   words: Sentence,
   about: Sentence,
   area: z.enum(['services', 'membership', 'education', 'governance', 'talent', 'data']),
-  /** Under what it stands there. */
+  /** The heading under which the procedure is listed within `area`. */
   group: Sentence.optional(),
-  /** It belongs to the party organisation of a community, village or township. */
+  /** The procedure belongs to the party organisation of a community, village or township. */
   local: z.literal(true).optional(),
-  /** It is a member's own affair, done of their own accord. */
+  /** The procedure is a member's personal, voluntary matter. */
   voluntary: z.literal(true).optional(),
-  /** To what its cases belong. */
+  /** The kind of owner of its cases. */
   of: z.enum(['place', 'organisation', 'chosen']),
-  /** Of those that belong to an organisation: do agencies have them too? Of those that belong to a place, agencies alone begin one. */
+  /**
+   * If `of` is `organisation`: whether agencies also use the procedure. If `of` is `place`, agencies are the only offices that start a
+   * case.
+   */
   agencies: z.boolean(),
-  /** What somebody must be allowed to do at the organisation to begin one; null: only people themselves do. */
+  /** The permission needed to start a case at the organisation; null if only applicants start one. */
   begins: z.string().nullable(),
-  /** May people begin one for themselves? `asked`: the question that names somebody, which they are not asked then: it is they. */
+  /**
+   * Set if users may start a case for themselves. `asked` is the field that names the subject; it is skipped because the user is the
+   * subject.
+   */
   own: z.object({ asked: z.string().nullable() }).nullable(),
 })
 
@@ -79,9 +85,9 @@ export const listProcedures = operation({
   id: 'cases.listProcedures',
   method: 'GET',
   path: '/procedures',
-  summary: { zh: '可以办的事', en: 'What can be applied for' },
+  summary: { zh: '查询可办事项列表', en: 'List the available procedures' },
   access: { public: true },
-  /** `spelt`: its name in pinyin and by its initials, to be found by. */
+  /** `spelt` is the name in pinyin and pinyin initials, for search. */
   returns: z.object({ items: z.array(ProcedureRow.extend({ spelt: z.string() })) }),
 })
 
@@ -89,24 +95,24 @@ export const getProcedure = operation({
   id: 'cases.getProcedure',
   method: 'GET',
   path: '/procedures/:code',
-  summary: { zh: '一件事怎么办：问什么、谁来办、多久', en: 'How something is done: what is asked, who does it, how long it takes' },
+  summary: { zh: '查询事项的表单、办理流程和时限', en: "Get a procedure's forms, steps and time limits" },
   access: { public: true },
   params: z.strictObject({ code: z.string().max(60) }),
   query: z.strictObject({ version: z.coerce.number().int().min(1).optional() }),
   returns: ProcedureRow.extend({
-    /** The document it follows. */
+    /** The regulation on which the procedure is based. */
     source: Sentence,
     forms: z.record(z.string(), z.record(z.string(), Field)),
     opens: z.string(),
-    /** The question by whose answer lists are cut. */
+    /** The field whose value is used to filter case lists. */
     filed: z.string().nullable(),
-    /** Minutes count in it, so its steps are shown with their time of day. */
+    /** True if time limits are in minutes, so steps are shown with their time of day. */
     byMinutes: z.boolean(),
-    /** What happens, in order, by whom and how long it may take. */
+    /** The steps in order, each with its actor and time limit. */
     way: z.array(z.object({ words: Sentence, by: Sentence, within: Sentence.nullable() })),
-    /** Of the whole, as the rules read today in general. */
+    /** The overall time limit under today's general rules. */
     promised: Sentence.nullable(),
-    /** The step by which whoever answers for this matter at this level ends a case on the spot. */
+    /** The step with which the office responsible for `matter` at `level` completes a case on the spot. */
     spot: z.object({ step: z.string(), words: Sentence, form: z.string().nullable(), matter: z.string(), level: z.string() }).optional(),
   }),
   fails: ['NOT_FOUND'],
@@ -116,7 +122,7 @@ export const getProcedurePaper = operation({
   id: 'cases.getProcedurePaper',
   method: 'GET',
   path: '/procedures/:code/paper',
-  summary: { zh: '空白申请表（PDF）', en: 'The empty form (PDF)' },
+  summary: { zh: '下载空白申请表（PDF）', en: 'Download a blank application form (PDF)' },
   access: { public: true },
   params: z.strictObject({ code: z.string().max(60) }),
   returns: z.unknown(),

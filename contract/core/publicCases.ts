@@ -1,4 +1,7 @@
-/** 公开的内容: cases that can be read while they stand in a state that shows them — articles, disclosures, classes — and what may be chosen in an answer. */
+/**
+ * Published cases (公开的内容), such as articles, disclosures and classes, which are readable while in a published state. Also the options
+ * of form fields.
+ */
 import { z } from 'zod'
 import { operation } from '../operation.ts'
 import { AreaCode, Day, Id, idParams, line, page, PageQuery, Sentence } from '../schemas.ts'
@@ -11,35 +14,38 @@ const ShownRow = z.object({
   procedure: z.string(),
   version: z.int(),
   words: Sentence,
-  /** Under what readers look for it: its first choice that lists show, 便民提示 for example, else what all of its kind are. */
+  /** The category: the first listed choice field (such as 便民提示), otherwise the general name for cases of this kind. */
   column: Sentence,
   state: Sentence,
-  /** Its first answer that lists show. */
+  /** The first form value that lists display. */
   name: z.string(),
   organisationId: Id,
   organisationName: z.string(),
-  /** Since when it can be read, and until when. */
+  /** First and last day of publication. */
   on: Day,
   until: Day.nullable(),
   said: Answers,
 })
 
-/** For whoever asks: what is for everybody in their county and above it, and what is for those at and below an organisation of theirs. */
+/**
+ * Lists the public content of the caller's county and higher levels, and the content addressed to the caller's organisations and their
+ * subordinates.
+ */
 export const listShown = operation({
   id: 'cases.listShown',
   method: 'GET',
   path: '/shown',
-  summary: { zh: '公开的内容：资讯、公开事项、培训班等', en: 'What can be read: articles, disclosures, classes' },
+  summary: { zh: '查询资讯、公开事项、培训班等公开内容', en: 'List published articles, disclosures and classes' },
   access: { public: true },
   query: PageQuery.extend({
     procedure: z.string().max(60).optional(),
-    /** Of this county, its prefecture and the province. */
+    /** Content of this county, its prefecture and the province. */
     county: County.optional(),
-    /** Topics and projects of this community or village and of its township; of a township, also those of all in it. */
+    /** Topics and projects of this community or village and its township. For a township, also those of all its villages. */
     area: AreaCode.optional(),
-    /** For the notice screen of this village or township: what is for everybody, without what other villages and townships show. */
+    /** For the notice screen of this village or township: public content, except that of other villages and townships. */
     postedAt: AreaCode.optional(),
-    /** What was said about one of them. */
+    /** Only responses to this published case. */
     about: Id.optional(),
   }),
   returns: page(ShownRow),
@@ -49,24 +55,24 @@ export const getShown = operation({
   id: 'cases.getShown',
   method: 'GET',
   path: '/shown/:caseId',
-  summary: { zh: '公开的一项内容', en: 'One thing that can be read' },
+  summary: { zh: '查询公开内容详情', en: 'Get a published case' },
   access: { public: true },
   params: idParams('caseId'),
   returns: ShownRow.extend({
-    /** Of a notice that the intranet has released: all that it says. It has no definition and no forms. */
+    /** The full text of a notice released by the intranet. Such a notice has no procedure definition or forms. */
     text: z.string().optional(),
-    /** What it says, by form; what offices keep to themselves is not in it. */
+    /** The values of each form, without the offices' internal fields. */
     forms: z.record(z.string(), Answers),
-    /** What may be asked or done about it: procedure, and the question that it answers. */
+    /** Follow-up procedures that can be started, each with the field that refers to this case. */
     leads: z.array(
       z.object({
         procedure: z.string(),
         words: Sentence,
         area: z.enum(['services', 'membership', 'education', 'governance', 'talent', 'data']),
         field: z.string(),
-        /** People begin it for themselves. */
+        /** True if users start it for themselves. */
         own: z.boolean(),
-        /** Whoever asks may begin it for their organisation. */
+        /** True if the caller may start it for their organisation. */
         begins: z.boolean(),
       }),
     ),
@@ -78,7 +84,7 @@ export const getShownFile = operation({
   id: 'cases.getShownFile',
   method: 'GET',
   path: '/shown/:caseId/files/:fileId',
-  summary: { zh: '公开内容里的一个文件', en: 'A file in something that can be read' },
+  summary: { zh: '下载公开内容的附件', en: 'Download an attachment of a published case' },
   access: { public: true },
   params: idParams('caseId', 'fileId'),
   returns: z.unknown(),
@@ -89,12 +95,12 @@ export const listChoices = operation({
   id: 'cases.listChoices',
   method: 'GET',
   path: '/procedures/:code/choices/:field',
-  summary: { zh: '一个问题可以选的内容', en: 'What can be chosen as an answer' },
+  summary: { zh: '查询表单字段的可选项', en: 'List the options of a form field' },
   access: { self: true },
   params: z.strictObject({ code: z.string().max(60), field: z.string().max(60) }),
-  /** `caseId`: the case in which it is asked. */
+  /** `caseId` is the case that the form belongs to. */
   query: z.strictObject({ county: County.optional(), q: line(60).optional(), caseId: Id.optional() }),
-  /** What is one's own or nearest first; `reason` says why it stands where it does. */
+  /** The caller's own or nearest options come first. `reason` explains an option's rank. */
   returns: z.object({
     items: z.array(
       z.object({ entryId: Id, name: z.string(), organisationId: Id, organisationName: z.string(), reason: Sentence.optional() }),

@@ -1,6 +1,6 @@
 /**
- * Video rooms 视频会议室: calls, and the rooms of gatherings and assessments. Whoever is let in, by their account or by an invitation, gets a seat and its
- * key; everything in the room is done with that key, so a guest and a secretary are served by the same operations.
+ * Video rooms (视频会议室) for calls, gatherings and assessments. A participant enters with an account or an invitation and gets a seat and
+ * its key. The key authorises everything in the room, so guests and signed-in users share the same operations.
  */
 import { z } from 'zod'
 import { operation } from '../operation.ts'
@@ -16,16 +16,16 @@ export const roomParts = vocabulary({
 })
 export type RoomPart = (typeof roomParts)[number]
 
-/** Those who make calls, and for whom a call to their place rings: offices that do its work. */
+/** Roles that can make calls and that receive calls to their organisation: the officers who do its daily work. */
 export const callers = roleNames.filter(
   (role) => isOffice(role) && !apart.includes(role) && !innerRoles.includes(role) && role !== 'EXPERT',
 )
 
 export const ringStates = ['RINGING', 'ANSWERED', 'DECLINED', 'MISSED'] as const
-/** A document is shown to those in the room; evidence is a picture of what a camera showed. */
+/** `DOCUMENT` is a page shared with the room. `EVIDENCE` is a snapshot from a camera. */
 export const pictureUses = ['DOCUMENT', 'EVIDENCE'] as const
 
-/** From coming to going; `until` is null while they are there. */
+/** The time from joining to leaving. `until` is null while the participant is present. */
 export const Span = z.object({ from: Moment, until: Moment.nullable() })
 
 export const Seat = z.object({ seatId: Id, key: z.string() })
@@ -36,7 +36,7 @@ export const RoomPerson = z.object({
   part: z.enum(roomParts),
   here: z.boolean(),
   removed: z.boolean(),
-  /** To the recording that runs; null while they have not answered, which is a no. A no stands until the next recording. */
+  /** Consent to the current recording. Null means no answer and counts as a refusal. A refusal lasts until the next recording. */
   consents: z.boolean().nullable(),
   spans: z.array(Span),
 })
@@ -45,12 +45,12 @@ export const RoomView = z.object({
   id: Id,
   title: z.string(),
   isCall: z.boolean(),
-  /** `REMOVED`: the host has taken this person out. Unless it is `OPEN`, nothing more is told. */
+  /** `REMOVED`: the host removed the caller. The room's details are returned only when `OPEN`. */
   state: z.enum(['OPEN', 'ENDED', 'REMOVED']),
   people: z.array(RoomPerson),
-  /** Those who were rung and have not come. */
+  /** People who were called and have not joined. */
   rung: z.array(z.object({ whom: z.string(), state: z.enum(ringStates) })),
-  /** What was written, and what the room announced, which has no name; oldest first. */
+  /** Chat messages and system messages (which have no name), oldest first. */
   messages: z.array(z.object({ id: Id, at: Moment, seatId: Id.nullable(), name: z.string(), text: Sentence })),
   recording: z.object({ since: Moment, byName: z.string() }).nullable(),
   keptMonths: z.int(),
@@ -63,7 +63,7 @@ export const RoomRecord = z.object({
   title: z.string(),
   ended: z.boolean(),
   keptMonths: z.int(),
-  /** One for each person and each stretch in which they were recorded. */
+  /** One recording per participant and continuous period. */
   recordings: z.array(z.object({ id: Id, name: z.string(), startedAt: Moment, seconds: z.number() })),
   pictures: z.array(z.object({ id: Id, at: Moment, byName: z.string(), ofName: z.string() })),
 })
@@ -85,12 +85,12 @@ export const putCall = operation({
   method: 'PUT',
   path: '/calls/:callId',
   summary: {
-    zh: '视频呼叫一个党组织、机构、站点，或它的值班人',
-    en: 'Call an organisation, agency or station by video, or who is on duty there',
+    zh: '视频呼叫党组织、机构、站点或其值班人员',
+    en: 'Start a video call to an organisation, agency, station or its staff on duty',
   },
   access: bySelf,
   params: idParams('callId'),
-  /** `shiftId`: an entry of its duty roster; then it rings for those on duty alone. */
+  /** `shiftId` is an entry of the duty roster. If set, only the staff on that shift are called. */
   body: z.strictObject({ organisationId: Id, shiftId: Id.optional() }),
   returns: z.object({ roomId: Id }),
   fails: ['NOT_FOUND', 'OUT_OF_REACH', 'NOBODY_ANSWERS', 'TOO_MANY_ATTEMPTS'],
@@ -100,7 +100,7 @@ export const followRings = operation({
   id: 'rooms.followRings',
   method: 'GET',
   path: '/me/rings',
-  summary: { zh: '谁正在呼叫我，实时', en: 'Who is calling me, live' },
+  summary: { zh: '订阅本人的视频来电', en: 'Stream my incoming calls' },
   access: bySelf,
   stream: true,
   returns: z.object({ items: z.array(Ring) }),
@@ -110,7 +110,7 @@ export const declineRing = operation({
   id: 'rooms.declineRing',
   method: 'DELETE',
   path: '/me/rings/:roomId',
-  summary: { zh: '现在不方便接', en: 'Decline a call' },
+  summary: { zh: '拒接视频来电', en: 'Decline a call' },
   access: bySelf,
   params: roomParams,
   returns: Done,
@@ -120,7 +120,7 @@ export const enterRoom = operation({
   id: 'rooms.enterRoom',
   method: 'PUT',
   path: `${room}/seat`,
-  summary: { zh: '进入视频会议室，或只旁看', en: 'Enter a room, or only watch it' },
+  summary: { zh: '进入或旁看视频会议室', en: 'Join or watch a video room' },
   access: bySelf,
   params: roomParams,
   body: z.strictObject({ watches: z.boolean().default(false) }),
@@ -132,7 +132,7 @@ export const getInvitation = operation({
   id: 'rooms.getInvitation',
   method: 'GET',
   path: '/invitations/:invitationId',
-  summary: { zh: '邀请我去的是什么会', en: 'What an invitation is to' },
+  summary: { zh: '查询视频会议邀请', en: 'Get a video room invitation' },
   access: byKey,
   params: idParams('invitationId'),
   returns: z.object({ title: z.string(), byName: z.string() }),
@@ -143,7 +143,7 @@ export const enterAsGuest = operation({
   id: 'rooms.enterAsGuest',
   method: 'PUT',
   path: '/invitations/:invitationId/guests/:guestId',
-  summary: { zh: '凭邀请链接进入，不用账号', en: 'Enter by an invitation, without an account' },
+  summary: { zh: '凭邀请链接免登录进入会议室', en: 'Join a video room by invitation, without an account' },
   access: byKey,
   params: idParams('invitationId', 'guestId'),
   body: z.strictObject({ name: line(30) }),
@@ -155,7 +155,7 @@ export const getRoom = operation({
   id: 'rooms.getRoom',
   method: 'GET',
   path: seat,
-  summary: { zh: '会议室现在的样子', en: 'The room as it is now' },
+  summary: { zh: '查询会议室当前状态', en: 'Get the current state of a video room' },
   access: byKey,
   params: seatParams,
   returns: RoomView,
@@ -166,7 +166,7 @@ export const getGrant = operation({
   id: 'rooms.getGrant',
   method: 'GET',
   path: `${seat}/grant`,
-  summary: { zh: '连接声音和画面的凭证', en: 'The grant with which sound and picture are connected' },
+  summary: { zh: '获取音视频连接凭证', en: 'Get a token for the audio and video connection' },
   access: byKey,
   params: seatParams,
   returns: z.object({ grant: z.string() }),
@@ -177,7 +177,7 @@ export const putConsent = operation({
   id: 'rooms.putConsent',
   method: 'PUT',
   path: `${seat}/consent`,
-  summary: { zh: '同意录像，不同意，或撤回同意', en: 'Consent to the recording, refuse, or withdraw' },
+  summary: { zh: '同意、拒绝或撤回同意录像', en: 'Give, refuse or withdraw consent to recording' },
   access: byKey,
   params: seatParams,
   body: z.strictObject({ consents: z.boolean() }),
@@ -189,7 +189,7 @@ export const putMessage = operation({
   id: 'rooms.putMessage',
   method: 'PUT',
   path: `${seat}/messages/:messageId`,
-  summary: { zh: '在会议室里发文字', en: 'Write to the room' },
+  summary: { zh: '发送会议室文字消息', en: 'Send a chat message to a video room' },
   access: byKey,
   params: idParams('seatId', 'messageId'),
   body: z.strictObject({ text: line(500) }),
@@ -201,10 +201,10 @@ export const putPicture = operation({
   id: 'rooms.putPicture',
   method: 'PUT',
   path: `${seat}/pictures/:pictureId`,
-  summary: { zh: '给大家看一页材料，或把一个人的画面拍下留证', en: 'Show a page to the room, or keep as evidence what a camera shows' },
+  summary: { zh: '共享材料或截取画面留证', en: 'Share a page or save a camera snapshot as evidence' },
   access: byKey,
   params: idParams('seatId', 'pictureId'),
-  /** `of`: the seat whose camera it shows; without it, a document. */
+  /** `of` is the seat whose camera took the snapshot. Omit it for a document. */
   query: z.strictObject({ of: Id.optional() }),
   bodyType: 'bytes',
   bodyLimit: 8 * 1024 * 1024,
@@ -216,7 +216,7 @@ export const getShown = operation({
   id: 'rooms.getShown',
   method: 'GET',
   path: `${seat}/pictures/:pictureId`,
-  summary: { zh: '正在给大家看的材料', en: 'The page that is being shown' },
+  summary: { zh: '获取正在共享的材料', en: 'Get the shared page' },
   access: byKey,
   params: idParams('seatId', 'pictureId'),
   returns: z.unknown(),
@@ -227,7 +227,7 @@ export const putShownAway = operation({
   id: 'rooms.putShownAway',
   method: 'DELETE',
   path: `${seat}/pictures/:pictureId`,
-  summary: { zh: '收起材料', en: 'Put the page away' },
+  summary: { zh: '停止共享材料', en: 'Stop sharing a page' },
   access: byKey,
   params: idParams('seatId', 'pictureId'),
   returns: Done,
@@ -238,7 +238,7 @@ export const putRecording = operation({
   id: 'rooms.putRecording',
   method: 'PUT',
   path: `${seat}/recording`,
-  summary: { zh: '开始或停止录像：只录同意的人', en: 'Begin or stop recording: only those who consent are recorded' },
+  summary: { zh: '开始或停止录像（仅录制已同意的人员）', en: 'Start or stop recording the participants who consent' },
   access: byKey,
   params: seatParams,
   body: z.strictObject({ on: z.boolean() }),
@@ -250,7 +250,7 @@ export const putInvitation = operation({
   id: 'rooms.putInvitation',
   method: 'PUT',
   path: `${seat}/invitations/:invitationId`,
-  summary: { zh: '生成邀请链接', en: 'Make an invitation link' },
+  summary: { zh: '生成邀请链接', en: 'Create an invitation link' },
   access: byKey,
   params: idParams('seatId', 'invitationId'),
   body: z.strictObject({ hours: z.int().min(1).max(48).default(4) }),
@@ -273,7 +273,7 @@ export const putRemoval = operation({
   id: 'rooms.putRemoval',
   method: 'PUT',
   path: `${seat}/removals/:otherId`,
-  summary: { zh: '请一个人离开，或让他再进来', en: 'Remove somebody, or let them in again' },
+  summary: { zh: '移出参会人员或允许其重新进入', en: 'Remove or readmit a participant' },
   access: byKey,
   params: idParams('seatId', 'otherId'),
   body: z.strictObject({ removed: z.boolean() }),
@@ -285,7 +285,7 @@ export const endRoom = operation({
   id: 'rooms.endRoom',
   method: 'DELETE',
   path: `${seat}/room`,
-  summary: { zh: '结束，所有人都离开', en: 'End it for everybody' },
+  summary: { zh: '结束视频会议', en: 'Close a video room for all participants' },
   access: byKey,
   params: seatParams,
   returns: Done,
@@ -296,7 +296,7 @@ export const getRoomRecord = operation({
   id: 'rooms.getRoomRecord',
   method: 'GET',
   path: `${room}/record`,
-  summary: { zh: '会议室留下的录像和照片', en: 'The recordings and pictures that a room has left' },
+  summary: { zh: '查询会议室的录像和照片', en: "List a video room's recordings and pictures" },
   access: bySelf,
   params: roomParams,
   returns: RoomRecord,
@@ -307,7 +307,7 @@ export const getRoomFile = operation({
   id: 'rooms.getRoomFile',
   method: 'GET',
   path: `${room}/record/:fileId`,
-  summary: { zh: '看一段录像或一张照片；每次都留痕', en: 'Look at a recording or a picture; each time is on record' },
+  summary: { zh: '查看会议室录像或照片（留痕）', en: 'View a recording or picture (audited)' },
   access: bySelf,
   params: idParams('roomId', 'fileId'),
   returns: z.unknown(),

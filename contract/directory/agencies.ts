@@ -36,25 +36,25 @@ const AreaCode = z.string().regex(/^\d{12}$/, '区划代码是 12 位数字 / an
 
 export const Agency = z.object({
   id: Id,
-  /** What it says of itself stands in the register of stations. */
+  /** The agency maintains its own details in the register of stations. */
   name: z.string(),
   address: z.string(),
   phone: z.string(),
-  /** 周一至周五 9:00–17:00, 街天照常. */
+  /** Opening hours, such as 周一至周五 9:00–17:00, 街天照常. */
   hours: z.string(),
   kind: z.enum(agencyKinds),
   level: z.enum(areaLevels),
   areaCode: z.string(),
   areaName: z.string(),
-  /** What it answers for in its place. */
+  /** The matters for which the agency is responsible in its area. */
   matters: z.array(z.enum(matters)),
 })
 
 const WithOthers = Agency.extend({
   departments: z.array(Agency),
-  /** Of a township's centre: those of its villages. */
+  /** For a township's service centre: its village stations. */
   stations: z.array(Agency),
-  /** Other places that it serves, since theirs was closed. */
+  /** Other areas that it serves because their own agency was closed. */
   alsoFor: z.array(z.object({ code: z.string(), name: z.string() })),
 })
 
@@ -62,7 +62,7 @@ export const listAnswering = operation({
   id: 'agencies.listAnswering',
   method: 'GET',
   path: '/agencies',
-  summary: { zh: '一件事在一个地方找谁办：从最近的到省里', en: 'Who answers for a matter in a place, the nearest first' },
+  summary: { zh: '按区划和事由查询办事机构（由近及远）', en: 'List the agencies responsible for a matter in an area, nearest first' },
   access: { public: true },
   query: z.strictObject({ area: AreaCode, matter: z.enum(matters).default('ANY') }),
   returns: z.object({ items: z.array(Agency) }),
@@ -72,7 +72,7 @@ export const getAgency = operation({
   id: 'agencies.getAgency',
   method: 'GET',
   path: '/agencies/:agencyId',
-  summary: { zh: '一个办事机构和它下面的部门', en: 'One agency, and the departments of its place' },
+  summary: { zh: '查询办事机构及其下属部门', en: 'Get an agency and the departments in its area' },
   access: { public: true },
   params: idParams('agencyId'),
   returns: WithOthers,
@@ -85,24 +85,27 @@ export const putCharge = operation({
   id: 'agencies.putCharge',
   method: 'PUT',
   path: '/agencies/:agencyId/charges/:matter',
-  summary: { zh: '规定本地一类事由哪个部门办', en: 'Say which department answers for a matter here' },
+  summary: { zh: '指定本地某类事项的承办部门', en: 'Assign a matter to a department' },
   access: { may: 'change:agency', within: 'agencyId', expect: heads },
   params: idParams('agencyId').extend({ matter: z.enum(matters) }),
-  /** An agency of the same place. */
+  /** `answeredBy` must be an agency in the same area. */
   body: z.strictObject({ answeredBy: Id }),
   returns: WithOthers,
   fails: ['KIND_NOT_APPLICABLE'],
 })
 
-/** From today on, and for good. Its successor gets its matters, cases, mandates and registers; bookings are called off; its posts and keys end. */
+/**
+ * Closes the agency permanently from today. The successor takes over its matters, cases, mandates and registers. Its appointments are
+ * cancelled, and its posts and keys end.
+ */
 export const closeAgency = operation({
   id: 'agencies.closeAgency',
   method: 'PUT',
   path: '/agencies/:agencyId/closing',
-  summary: { zh: '撤销一个办事机构，由另一个接办（双人办理）', en: 'Close an agency and name its successor; two people' },
+  summary: { zh: '撤销办事机构并指定接办机构（双人办理）', en: 'Close an agency and name its successor (two-person approval)' },
   access: { may: 'change:agency', within: 'agencyId', afterEnd: true, expect: heads },
   params: idParams('agencyId'),
-  /** `successorId`: the agency above it, or one of its own kind below that. `source`: the document that says so. */
+  /** `successorId` is the parent agency, or an agency of the same kind below the parent. `source` is the authorising document. */
   body: z.strictObject({ successorId: Id, source: line(120) }),
   returns: Done,
   fails: ['ASK_SUPERIOR', 'KIND_NOT_APPLICABLE', 'ENDED', 'AGREEMENT_NEEDED'],

@@ -9,7 +9,7 @@ export const Area = z.object({
   /** 12-digit statistical code; shorter levels are padded with zeros. */
   code: z.string(),
   name: z.string(),
-  /** As people say it: 金平县. */
+  /** The everyday name, such as 金平县. */
   shortName: z.string(),
   level: z.enum(areaLevels),
   parentCode: z.string().nullable(),
@@ -24,7 +24,7 @@ export const getArea = operation({
   id: 'areas.getArea',
   method: 'GET',
   path: '/areas/:code',
-  summary: { zh: '一个行政区划', en: 'One area' },
+  summary: { zh: '查询行政区划详情', en: 'Get an area' },
   access: { public: true },
   params: z.strictObject({ code: Code }),
   returns: Area,
@@ -35,7 +35,7 @@ export const listChildAreas = operation({
   id: 'areas.listChildAreas',
   method: 'GET',
   path: '/areas/:code/children',
-  summary: { zh: '下级区划', en: 'Areas directly below' },
+  summary: { zh: '查询下级区划', en: 'List the direct sub-areas of an area' },
   access: { public: true },
   params: z.strictObject({ code: Code }),
   returns: z.object({ items: z.array(Area) }),

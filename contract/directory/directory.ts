@@ -26,7 +26,7 @@ export const getServedArea = operation({
   id: 'agencies.getServedArea',
   method: 'GET',
   path: '/served-area',
-  summary: { zh: '本平台的服务范围', en: 'The area that this installation serves' },
+  summary: { zh: '查询本平台的服务范围', en: 'Get the area that this installation serves' },
   access: { public: true },
   returns: z.object({
     /** Null until the installation has been set up. */
@@ -71,14 +71,14 @@ export const listDirectory = operation({
   id: 'services.listDirectory',
   method: 'GET',
   path: '/organisations/:organisationId/agencies',
-  summary: { zh: '全部办事机构及其人员配备', en: 'All open agencies with their staff' },
+  summary: { zh: '查询办事机构及其人员配备', en: 'List open agencies with their staff' },
   access: topAdministrators,
   params: idParams('organisationId'),
   query: PageQuery.extend({
     /** Part of its name, or of its area's name or pinyin. */
     q: line(60).optional(),
     kind: z.enum(agencyKinds).optional(),
-    /** `waiting`: cases wait there that none of its posts can take. */
+    /** `waiting`: agencies with pending cases that none of their posts can handle. */
     view: z.enum(['staffed', 'unstaffed', 'waiting']).optional(),
     id: Id.optional(),
   }),
@@ -117,13 +117,13 @@ export const getServiceReadiness = operation({
   id: 'services.getServiceReadiness',
   method: 'GET',
   path: '/organisations/:organisationId/service-readiness',
-  summary: { zh: '机构、人员和事项目录的准备情况', en: 'How far agencies, staff and the catalogue are set up' },
+  summary: { zh: '查询机构、人员和事项目录的准备情况', en: 'Get the set-up status of agencies, staff and the catalogue' },
   access: topAdministrators,
   params: idParams('organisationId'),
   returns: z.object({
     agencies: z.int(),
     staffedAgencies: z.int(),
-    /** Agencies at which cases wait that no post can take. */
+    /** Number of agencies with pending cases that no post can handle. */
     agenciesWithWaitingCases: z.int(),
     /** The reports of every county reach an office with staff. */
     reportsHaveReceiver: z.boolean(),
@@ -143,7 +143,7 @@ export const putItem = operation({
   path: '/organisations/:organisationId/items/:code',
   summary: { zh: '新增、修改、暂停或取消一个事项', en: 'Add, change, suspend or cancel an item' },
   access: topAdministrators,
-  /** `code` is with or without `service.`; a client chooses that of a new item. */
+  /** The prefix `service.` in `code` is optional. The client chooses the code of a new item. */
   params: idParams('organisationId').extend({ code: z.string().max(60) }),
   /** A field that is left out keeps its value, or has its default in a new item. `version`: the latest one seen; absent for a new item. */
   body: ItemSummary.partial()

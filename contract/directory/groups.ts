@@ -3,12 +3,12 @@ import { z } from 'zod'
 import { operation } from '../operation.ts'
 import { Id, idParams, line, Sentence } from '../schemas.ts'
 
-/** Another one after every change of the name, the leader or the members, wherever it was made. A stale one is refused with STALE_VERSION. */
+/** Changes whenever any operation changes the group's name, leader or members. A stale version fails with STALE_VERSION. */
 const GroupVersion = z.string().max(64)
 
 export const Groups = z.object({
   items: z.array(z.object({ id: Id, name: z.string(), leaderId: Id.nullable(), version: GroupVersion })),
-  /** Everybody of the branch, in the order of their names; `apart` tells those of one name apart. */
+  /** All members of the branch, sorted by name. `apart` distinguishes members with the same name. */
   people: z.array(z.object({ id: Id, name: z.string(), apart: Sentence.nullable(), groupId: Id.nullable() })),
 })
 
@@ -16,7 +16,7 @@ export const listGroups = operation({
   id: 'members.listGroups',
   method: 'GET',
   path: '/organisations/:organisationId/groups',
-  summary: { zh: '支部的党小组和组员', en: 'Groups of a branch and who is in them' },
+  summary: { zh: '查询支部的党小组和组员', en: "List a branch's groups and their members" },
   access: {
     may: 'read:member',
     within: 'organisationId',
@@ -38,7 +38,7 @@ export const putGroup = operation({
   id: 'members.putGroup',
   method: 'PUT',
   path: '/organisations/:organisationId/groups/:groupId',
-  summary: { zh: '设立、调整或撤销党小组：名称、组长、组员', en: 'Set up, change or end a group: name, leader, members' },
+  summary: { zh: '设立、调整或撤销党小组', en: 'Create, update or dissolve a group' },
   access: {
     may: 'write:member',
     within: 'organisationId',
@@ -49,11 +49,11 @@ export const putGroup = operation({
     name: line(40),
     /** One of the members of the group. */
     leaderId: Id.nullable().default(null),
-    /** Whoever is named is in this group from today on and in no other; whoever is not leaves it. */
+    /** The complete member list from today. Listed members leave their other group; unlisted members leave this one. */
     memberIds: z.array(Id).max(500),
-    /** The group ends today; nobody is in it any more. */
+    /** Dissolves the group today and removes all its members. */
     ended: z.boolean().default(false),
-    /** As the writer last saw the group; none for a new one. */
+    /** The version that the caller last read. Omit it for a new group. */
     version: GroupVersion.optional(),
   }),
   returns: Groups,

@@ -20,7 +20,7 @@ export const listHolidaySchedules = operation({
   id: 'holidays.listHolidaySchedules',
   method: 'GET',
   path: '/holiday-schedules',
-  summary: { zh: '管理员录入的各年度节假日安排', en: 'List the holiday schedules that administrators entered' },
+  summary: { zh: '查询已录入的各年度节假日安排', en: 'List the holiday schedules that administrators entered' },
   access: { public: true },
   /** By year. Built-in years are listed only once an administrator has corrected them. */
   returns: z.object({ items: z.array(EnteredSchedule) }),

@@ -1,10 +1,10 @@
-/** 地图: grids, sites and official base maps of an area. Spots are degrees east and north, as in GeoJSON. */
+/** Maps (地图): an area's grids, sites and official base maps. A spot is [longitude, latitude] in degrees, as in GeoJSON. */
 import { z } from 'zod'
 import { operation } from '../operation.ts'
 import { vocabulary } from '../vocabulary.ts'
 import { Done, Id, idParams } from '../schemas.ts'
 
-/** A box around the province, in degrees. */
+/** The province's bounding box, in degrees. */
 export const province = { west: 97, east: 107, south: 20.5, north: 30 }
 export const tileZooms = { least: 5, most: 18 }
 export const baseKinds = vocabulary({ BOUNDARIES: { zh: '官方边界', en: 'Official boundaries' }, TILES: { zh: '天地图', en: 'Tianditu' } })
@@ -19,16 +19,16 @@ export const getMap = operation({
   id: 'maps.getMap',
   method: 'GET',
   path: '/maps/:code',
-  summary: { zh: '一个地方的网格、场所和官方边界', en: 'Grids, sites and official boundaries of an area' },
+  summary: { zh: '查询区划内的网格、场所和官方边界', en: "Get an area's grids, sites and official boundaries" },
   access: { public: true },
   params: ofArea,
   returns: z.object({
     grids: z.array(z.object({ id: Id, name: z.string(), outline: Outline })),
-    /** Entries of registers that have a spot. */
+    /** Register entries that have coordinates. */
     sites: z.array(z.object({ id: Id, name: z.string(), spot: Spot })),
-    /** `own`: known to lie in this area, not around it. */
+    /** `own` is true if the boundary is known to lie inside this area. */
     boundaries: z.array(z.object({ name: z.string(), rings: z.array(Outline), own: z.boolean() })),
-    /** Those that hold here, each with the area for which it was loaded and its 审图号. */
+    /** The base maps that apply here, each with the area it was loaded for and its approval number (审图号). */
     bases: z.array(z.object({ kind: z.enum(baseKinds), areaCode: z.string(), approval: z.string() })),
   }),
   fails: ['NOT_FOUND'],
@@ -38,7 +38,7 @@ export const getTile = operation({
   id: 'maps.getTile',
   method: 'GET',
   path: '/maps/:code/tile',
-  summary: { zh: '一块天地图底图，由服务器代取', en: 'One tile of Tianditu, fetched by the server' },
+  summary: { zh: '获取天地图瓦片（服务器代理）', en: 'Get a Tianditu tile through the server' },
   access: { public: true },
   params: ofArea,
   query: z.strictObject({ layer: z.enum(['ground', 'names']), z: Index.min(tileZooms.least).max(tileZooms.most), x: Index, y: Index }),
@@ -53,7 +53,7 @@ export const putBase = operation({
   method: 'PUT',
   path: '/agencies/:agencyId/base-map',
   summary: {
-    zh: '为本地载入官方边界或天地图，写明审图号',
+    zh: '载入本地官方边界或天地图并登记审图号',
     en: 'Load official boundaries or Tianditu for this area, with the approval number',
   },
   access: heads,
@@ -61,7 +61,7 @@ export const putBase = operation({
   params: idParams('agencyId'),
   body: z.strictObject({
     kind: z.enum(baseKinds),
-    /** The text of a GeoJSON file, or the address of the tiles with its key. */
+    /** The content of a GeoJSON file, or the tile URL with its API key. */
     source: z.string().max(mostFileBytes),
     approval: z
       .string()
@@ -79,7 +79,7 @@ export const removeBase = operation({
   id: 'maps.removeBase',
   method: 'DELETE',
   path: '/agencies/:agencyId/base-map',
-  summary: { zh: '撤下本地的一种底图', en: 'Remove a base map of this area' },
+  summary: { zh: '移除本地底图', en: 'Remove a base map of this area' },
   access: heads,
   params: idParams('agencyId'),
   query: z.strictObject({ kind: z.enum(baseKinds) }),

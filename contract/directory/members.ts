@@ -36,7 +36,10 @@ export const mobilities = vocabulary({
   ABROAD: { zh: '出国（境）', en: 'Abroad' },
 })
 
-/** 党员变动: what can happen to a member. Why somebody was expelled, and that they were, is the discipline's and stays outside: it is an `OTHER_END`. */
+/**
+ * Kinds of membership change (党员变动). Expulsion and its reason are discipline matters and are not stored here: it is recorded as
+ * `OTHER_END`.
+ */
 export const memberChanges = vocabulary({
   REGISTERED: { zh: '登记入册', en: 'Entered on the roster' },
   ADMITTED: { zh: '发展入党', en: 'Admitted' },
@@ -63,7 +66,7 @@ export const memberChanges = vocabulary({
 export const memberDates = ['bornOn', 'joinedOn', 'fullMemberOn', 'branchSince', 'lostContactSince'] as const
 export type MemberDate = (typeof memberDates)[number]
 
-/** What a list shows: never an identity number, a phone only masked. */
+/** A member in a list. Has no identity number, and the phone number is masked. */
 export const MemberRow = z.object({
   id: Id,
   county: z.string(),
@@ -77,7 +80,7 @@ export const MemberRow = z.object({
   contact: z.enum(contacts),
   mobility: z.enum(mobilities),
   joinedOn: Day.nullable(),
-  /** Those of this object's dates of which only the month is known; they hold the first day of it. Absent when there are none. */
+  /** The date fields for which only the month is known; they hold the first of that month. Absent when there are none. */
   monthOnlyDates: z.array(z.enum(memberDates)).optional(),
   phoneMasked: z.string(),
   seats: z.array(z.string()),
@@ -85,7 +88,7 @@ export const MemberRow = z.object({
   counts: z.boolean(),
 })
 
-/** How a member gets into the platform: has an account, gets one by signing in with the number on record, or cannot, and why. */
+/** A member's sign-in status: has an account, gets one at the first sign-in with the recorded number, or cannot sign in yet. */
 export const signIns = vocabulary({
   OPEN: { zh: '已经开通', en: 'Has an account' },
   READY: { zh: '还没有登录过：请本人用这个手机号登录', en: 'Has not signed in yet: does so with this number' },
@@ -101,7 +104,7 @@ export const Member = MemberRow.extend({
   bornOn: Day,
   education: z.string(),
   fullMemberOn: Day.nullable(),
-  /** 进入当前党支部日期; null for somebody who belongs to none any more. */
+  /** The day the member joined the current branch (进入当前党支部日期); null if they no longer belong to one. */
   branchSince: Day.nullable(),
   work: z.string(),
   landline: z.string(),
@@ -110,14 +113,14 @@ export const Member = MemberRow.extend({
   flowDestination: z.string(),
   rightsSuspendedUntil: Day.nullable(),
   identityMasked: z.string(),
-  /** What has happened to them in this county, the oldest first. */
+  /** Membership changes in this county, oldest first. */
   changes: z.array(z.object({ on: Day, kind: z.enum(memberChanges), paper: z.string() })),
-  /** Null for somebody who is no member. */
+  /** Null for a person who is not a member. */
   signIn: z.enum(signIns).nullable(),
   version: Version,
 })
 
-/** The 16 national items as they are written down; the state axes hold three of them. */
+/** The 16 national data items as input. Three of them are stored in the status axes. */
 export const MemberInput = z.strictObject({
   name: line(60),
   gender: z.enum(genders),
@@ -128,7 +131,7 @@ export const MemberInput = z.strictObject({
   stage: z.enum(stages),
   joinedOn: Day.nullable(),
   fullMemberOn: Day.nullable(),
-  /** 进入当前党支部日期; null: today for somebody new, otherwise as it is. */
+  /** The day the member joined the current branch (进入当前党支部日期). Null means today for a new member, otherwise no change. */
   branchSince: Day.nullable().default(null),
   /** Dates, given as the first of a month, of which only the month is known. Left out, a date that stays the same keeps its precision. */
   monthOnlyDates: z.array(z.enum(memberDates)).max(memberDates.length).optional(),
@@ -137,7 +140,7 @@ export const MemberInput = z.strictObject({
     .string()
     .regex(/^1\d{10}$/, '请输入 11 位手机号 / an 11-digit mobile number')
     .nullable(),
-  /** Somebody else in reach has left the same number, and that is right: a family shares a telephone. */
+  /** Confirms that another person in scope has the same number on purpose, as when a family shares a phone. */
   sharesPhone: z.boolean().optional(),
   landline: text(20).default(''),
   address: text(120),
@@ -147,13 +150,15 @@ export const MemberInput = z.strictObject({
   mobility: z.enum(mobilities),
   flowDestination: text(80).default(''),
   groupId: Id.nullable().default(null),
-  /** Why what is on record of their standing is wrong, where the form says otherwise. */
+  /** The reason for the correction, if the input changes the recorded status. */
   reason: text(200).optional(),
   /** The version last seen; absent when the record is new. */
   version: Version.optional(),
 })
 
-/** How somebody stands: the four axes and their days. Once on record these change by a paper, or by a correction with its reason. */
+/**
+ * The status fields: the four axes and their dates. Once stored, they change only by an official document or by a correction with a reason.
+ */
 export const standingItems = ['stage', 'membership', 'joinedOn', 'fullMemberOn', 'contact', 'lostContactSince', 'mobility'] as const
 
 const branchReaders = {
@@ -169,7 +174,7 @@ export const listMembers = operation({
   id: 'members.listMembers',
   method: 'GET',
   path: '/organisations/:organisationId/members',
-  summary: { zh: '党组织及其下级的党员', en: 'Members of an organisation and those below it' },
+  summary: { zh: '查询党组织及其下级的党员', en: 'List the members of an organisation and its subordinates' },
   access: { may: 'read:member', within: 'organisationId', expect: branchReaders },
   params: idParams('organisationId'),
   query: PageQuery.extend({
@@ -181,7 +186,7 @@ export const listMembers = operation({
     sort: z.enum(['name', 'joinedOn']).default('name'),
     asOf: Day.optional(),
   }),
-  /** With `more`, more were found than are counted: the figures are of the first ones. */
+  /** `more` is true if the matches exceed the counting limit. The totals then cover only the first matches. */
   returns: page(MemberRow).extend({ total: z.int(), full: z.int(), counts: z.int(), more: z.boolean() }),
 })
 
@@ -189,7 +194,7 @@ export const getMember = operation({
   id: 'members.getMember',
   method: 'GET',
   path: '/organisations/:organisationId/members/:memberId',
-  summary: { zh: '一名党员', en: 'One member' },
+  summary: { zh: '查询党员详情', en: 'Get a member' },
   access: { may: 'read:member', within: 'organisationId', expect: branchReaders },
   params: idParams('organisationId', 'memberId'),
   returns: Member,
@@ -227,12 +232,12 @@ export const putStanding = operation({
   method: 'PUT',
   path: '/organisations/:organisationId/members/:memberId/standing',
   summary: {
-    zh: '更正录错的党籍和状态（写明原因，上级同意后生效）',
-    en: 'Correct how a member stands, with a reason, once the superior agrees',
+    zh: '更正党籍和状态（须说明原因，经上级同意）',
+    en: "Correct a member's status, with a reason and the superior's approval",
   },
   access: putMember.access,
   params: idParams('organisationId', 'memberId'),
-  /** What is left out stays as it is. */
+  /** Omitted fields keep their value. */
   body: MemberInput.pick({ stage: true, membership: true, joinedOn: true, fullMemberOn: true, contact: true, mobility: true })
     .partial()
     .extend({ lostContactSince: Day.nullable().optional(), reason: line(200) }),
@@ -244,7 +249,7 @@ export const transferMember = operation({
   id: 'members.transferMember',
   method: 'PUT',
   path: '/organisations/:organisationId/members/:memberId/branch',
-  summary: { zh: '转接组织关系：由两个支部共同的上级办理', en: 'Transfer a member to another branch, by the superior of both' },
+  summary: { zh: '转接组织关系（由共同上级办理）', en: 'Transfer a member between branches as their common superior' },
   access: {
     may: 'change:organisation',
     within: 'organisationId',
@@ -261,7 +266,10 @@ export const revealIdentity = operation({
   id: 'members.revealIdentity',
   method: 'POST',
   path: '/organisations/:organisationId/members/:memberId/identity',
-  summary: { zh: '查看完整身份证号和手机号（写明用途，留痕）', en: 'Reveal identity and phone number, with a purpose, on record' },
+  summary: {
+    zh: '查看完整身份证号和手机号（写明用途，留痕）',
+    en: "Reveal a member's identity and phone numbers (purpose required, audited)",
+  },
   access: {
     may: 'reveal:member',
     within: 'organisationId',
@@ -274,12 +282,12 @@ export const revealIdentity = operation({
   fails: ['NOT_FOUND', 'PURPOSE_NEEDED', 'TOO_MANY_ATTEMPTS'],
 })
 
-/** For whoever rings somebody: the number and nothing else. */
+/** Reveals only the phone number, for calling the member. */
 export const revealPhone = operation({
   ...revealIdentity,
   id: 'members.revealPhone',
   path: '/organisations/:organisationId/members/:memberId/phone',
-  summary: { zh: '查看完整手机号（写明用途，留痕）', en: 'Reveal the phone number, with a purpose, on record' },
+  summary: { zh: '查看完整手机号（写明用途，留痕）', en: "Reveal a member's phone number (purpose required, audited)" },
   returns: z.object({ phone: z.string().nullable() }),
 })
 
@@ -309,7 +317,7 @@ export const getMyMember = operation({
   id: 'members.getMyMember',
   method: 'GET',
   path: '/me/member',
-  summary: { zh: '我的党员信息', en: 'My own member record' },
+  summary: { zh: '查询本人党员信息', en: 'Get my member record' },
   access: { self: true },
   returns: Member.nullable(),
 })

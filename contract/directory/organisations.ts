@@ -50,7 +50,7 @@ export const seatSources = vocabulary({
   APPOINTED: { zh: '上级指派', en: 'Appointed' },
 })
 
-/** What a finding asks: a second look, or an act. */
+/** Severity of a finding: it needs a review (`WARN`) or an action (`DUTY`). */
 export const severities = vocabulary({ WARN: { zh: '提醒', en: 'Notice' }, DUTY: { zh: '需要办理', en: 'To be done' } })
 
 /** How much of a founding date is known. */
@@ -98,9 +98,9 @@ export const OrganisationRow = z.object({
   parentId: Id.nullable(),
   areaCode: z.string(),
   county: z.string(),
-  /** Organisations directly below. */
+  /** Number of direct subordinates. */
   children: z.int(),
-  /** All organisations below, at every level. */
+  /** Number of subordinates at all levels. */
   below: z.int(),
 })
 
@@ -129,7 +129,7 @@ export const Organisation = OrganisationRow.extend({
   findings: z.array(Finding),
 })
 
-/** Who reads what is known of an organisation. */
+/** The roles that can read an organisation's data. */
 export const readers = {
   PERSONNEL_OFFICER: ['own', 'child'],
   PERSONNEL_HEAD: ['own', 'child'],
@@ -145,7 +145,7 @@ export const getOrganisation = operation({
   id: 'organisations.getOrganisation',
   method: 'GET',
   path: '/organisations/:organisationId',
-  summary: { zh: '一个党组织（可指定日期）', en: 'One organisation, as of a day' },
+  summary: { zh: '查询党组织详情（可指定日期）', en: 'Get an organisation as of a date' },
   access: { may: 'read:organisation', within: 'organisationId', expect: readers },
   params: idParams('organisationId'),
   query: z.strictObject({ asOf: Day.optional() }),
@@ -157,7 +157,7 @@ export const listChildOrganisations = operation({
   id: 'organisations.listChildOrganisations',
   method: 'GET',
   path: '/organisations/:organisationId/children',
-  summary: { zh: '直接下级党组织', en: 'Organisations directly below' },
+  summary: { zh: '查询直接下级党组织', en: "List an organisation's direct subordinates" },
   access: { may: 'read:organisation', within: 'organisationId', expect: readers },
   params: idParams('organisationId'),
   query: z.strictObject({ asOf: Day.optional() }),
@@ -168,7 +168,7 @@ export const searchOrganisations = operation({
   id: 'organisations.searchOrganisations',
   method: 'GET',
   path: '/organisations',
-  summary: { zh: '在我的范围内查找党组织', en: 'Find organisations inside my scope' },
+  summary: { zh: '在权限范围内查找党组织', en: 'Find organisations inside my scope' },
   access: {
     may: 'read:organisation',
     within: 'post',
@@ -185,7 +185,7 @@ export const searchOrganisations = operation({
   },
   query: PageQuery.extend({
     q: text(60).default(''),
-    /** `ANY_BRANCH`: branches, joint and temporary ones. */
+    /** `ANY_BRANCH` matches ordinary, joint and temporary branches. */
     kind: z.enum([...organisationKinds, 'ANY_BRANCH']).optional(),
     /** Only this organisation and those below it. */
     under: Id.optional(),
@@ -205,7 +205,7 @@ export const changeKinds = vocabulary({
   TERM: { zh: '届次和班子', en: 'Term and seats' },
 })
 
-/** A structural change is a document: who decided what, from which day, and what follows. */
+/** A structural change. It is always submitted inside a `ChangeDocument`, which records the decision and its effective date. */
 export const Change = z.discriminatedUnion('kind', [
   z.strictObject({
     kind: z.literal('CREATE'),
@@ -220,18 +220,18 @@ export const Change = z.discriminatedUnion('kind', [
     areaCode: AreaCode.optional(),
     /** For an organisation that exists already and is only being entered. Default: it is founded on the effective date. */
     establishedOn: FoundingDate.optional(),
-    /** Further particulars are entered once it is there. */
+    /** Other particulars are entered after the organisation is created. */
     contactName: text(40).default(''),
     contactPhone: OfficePhone.default(''),
   }),
   z.strictObject({ kind: z.literal('RENAME'), name: line(80), shortName: line(40) }),
   z.strictObject({ kind: z.literal('MOVE'), newParentId: Id }),
-  /** This organisation is merged into `into`; its members go along and it is dissolved. */
+  /** Moves this organisation's members to `into` and dissolves it. */
   z.strictObject({ kind: z.literal('MERGE'), into: Id }),
-  /** Named members leave for a new organisation under the same parent. */
+  /** Moves the listed members to a new organisation under the same parent. */
   z.strictObject({ kind: z.literal('SPLIT'), newId: Id, name: line(80), shortName: line(40), memberIds: z.array(Id).min(1).max(500) }),
   z.strictObject({ kind: z.literal('DISSOLVE') }),
-  /** The superior approves that a threshold is not met, with a reason and an end. */
+  /** The superior grants an exception from a threshold, with a reason and an end date. */
   z.strictObject({ kind: z.literal('EXCEPTION'), ruleId: line(40), reason: line(200), until: Day.nullable() }),
   z.strictObject({ kind: z.literal('TERM'), term: Term }),
 ])
@@ -247,14 +247,14 @@ export const ChangeDocument = z.strictObject({
 })
 
 export const Preview = z.object({
-  /** What will be different, one sentence each. */
+  /** The effects of the change, one sentence each. */
   effects: z.array(Sentence),
   organisationsAffected: z.int(),
   membersAffected: z.int(),
   findings: z.array(Finding),
   /** Reasons why it cannot be done; empty when it can. */
   blockers: z.array(Sentence),
-  /** It takes effect once another person has agreed. */
+  /** True if the change needs a second person's approval. */
   takesTwo: z.boolean(),
 })
 
@@ -264,7 +264,7 @@ export const previewChange = operation({
   id: 'organisations.previewChange',
   method: 'POST',
   path: '/organisations/:organisationId/change-previews',
-  summary: { zh: '预览一次组织调整影响谁', en: 'Preview who and what a change affects' },
+  summary: { zh: '预览组织调整的影响', en: 'Preview the effects of an organisation change' },
   access: { may: 'change:organisation', within: 'organisationId', afterEnd: true, expect: changers },
   params: idParams('organisationId'),
   body: ChangeDocument,
@@ -301,7 +301,7 @@ export const listChanges = operation({
   id: 'organisations.listChanges',
   method: 'GET',
   path: '/organisations/:organisationId/changes',
-  summary: { zh: '组织调整文件', en: 'Documents of change' },
+  summary: { zh: '查询组织调整文件', en: "List an organisation's change documents" },
   access: { may: 'read:organisation', within: 'organisationId', expect: readers },
   params: idParams('organisationId'),
   query: PageQuery,

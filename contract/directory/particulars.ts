@@ -1,6 +1,6 @@
 /**
- * 登记信息: plain fields of an organisation. A further one is an entry here: the console shows and corrects it, the yearbook prints it, and no migration
- * is needed.
+ * Particulars (登记信息): simple fields of an organisation. To add one, add an entry here. The console then shows and edits it and the
+ * yearbook prints it, without a migration.
  */
 import { z } from 'zod'
 import { operation } from '../operation.ts'
@@ -9,9 +9,9 @@ import { idParams, OfficePhone, text, Version } from '../schemas.ts'
 
 interface Field extends Words {
   type: 'text' | 'phone'
-  /** Characters at most. */
+  /** Maximum length in characters. */
   longest: number
-  /** Members and guests see it too; otherwise only whoever holds an office. */
+  /** True if members and guests can see the field; otherwise only officers can. */
   open: boolean
 }
 
@@ -28,7 +28,7 @@ export type Particular = (typeof particulars)[number]
 
 const schemaOf = ({ type, longest }: Field) => (type === 'phone' ? OfficePhone : text(longest).trim()).optional()
 
-/** What is not known is absent, or empty when it is sent. */
+/** An unknown value is absent in responses. Send an empty string to clear a value. */
 export const Particulars = z.strictObject(
   Object.fromEntries(particulars.map((name) => [name, schemaOf(particularFields[name])])) as Record<
     Particular,
@@ -40,14 +40,14 @@ export const putParticulars = operation({
   id: 'organisations.putParticulars',
   method: 'PUT',
   path: '/organisations/:organisationId/particulars',
-  summary: { zh: '更正党组织的登记信息（联系人、地址等）', en: 'Put right the contact, address and other particulars of an organisation' },
+  summary: { zh: '更正党组织的登记信息（联系人、地址等）', en: "Correct an organisation's contact, address and other particulars" },
   access: {
     may: 'correct:organisation',
     within: 'organisationId',
     expect: { ORG_DEPARTMENT: ['own', 'child'], COMMITTEE_ADMIN: ['own', 'child'], BRANCH_SECRETARY: ['own', 'child'] },
   },
   params: idParams('organisationId'),
-  /** What is not sent stays as it is. */
+  /** Omitted fields keep their value. */
   body: Particulars.extend({ version: Version }),
   returns: z.object({ particulars: Particulars, version: Version }),
   fails: ['STALE_VERSION'],

@@ -5,18 +5,18 @@ import { readers } from './organisations.ts'
 import { AreaCode, County, Day, Done, Id, idParams, line, Moment, Sentence } from '../schemas.ts'
 
 const RuleId = z.string().regex(/^[A-Z0-9-]{2,40}$/)
-/** The parameters of a rule, each by its name. */
+/** A rule's parameters by name. */
 const Params = z.record(z.string().max(60), z.unknown())
 
 export const Provision = z.object({
   id: Id,
   ruleId: RuleId,
-  /** The province, prefecture or county it holds in, by its six-digit code. */
+  /** Six-digit code of the province, prefecture or county where the override applies. */
   at: County,
   from: Day,
-  /** Null: from this day holds again what is laid down above. */
+  /** Null ends the override: the higher level's values apply again from this day. */
   params: Params.nullable(),
-  /** The document that lays it down. */
+  /** The document that sets the override. */
   source: z.string(),
   article: z.string().nullable(),
 })
@@ -36,10 +36,10 @@ export const getRule = operation({
   id: 'provisions.getRule',
   method: 'GET',
   path: '/rules/:ruleId',
-  summary: { zh: '一条规则在某天某地的内容和出处', en: 'One rule as it reads on a day in a place, and where it comes from' },
+  summary: { zh: '按日期和地区查询规则内容及出处', en: 'Get a rule and its source for a date and area' },
   access: { public: true },
   params: z.strictObject({ ruleId: RuleId }),
-  /** Without a place: as it reads everywhere. Without a day: today. With a version: the wording a record was judged by. */
+  /** Without `at`: the general rule. Without `on`: today. With `version`: the version that was applied to a record. */
   query: z.strictObject({ at: County.optional(), on: Day.optional(), version: line(40).optional() }),
   returns: Rule,
   fails: ['NOT_FOUND'],
@@ -49,7 +49,7 @@ export const listProvisions = operation({
   id: 'provisions.listProvisions',
   method: 'GET',
   path: '/provisions',
-  summary: { zh: '一个县执行的地方规定（含市、省的）', en: 'What is laid down for a county, by itself and above it' },
+  summary: { zh: '查询县级适用的地方规定（含省、市）', en: 'List the rule overrides for a county, including those of higher levels' },
   access: { public: true },
   query: z.strictObject({ at: County }),
   returns: z.object({ items: z.array(Provision) }),
@@ -57,13 +57,13 @@ export const listProvisions = operation({
 
 const RuleHere = Rule.extend({
   configurable: z.boolean(),
-  /** What holds where nothing else is laid down. */
+  /** The values that apply without an override. */
   general: Params,
   /** Why the values in use are only defaults; null when they have a verified source or a provision replaces them. */
   defaultReason: Sentence.nullable(),
   /** Who accepted the default; null while it waits for confirmation. */
   confirmation: z.object({ byName: z.string(), confirmedAt: Moment }).nullable(),
-  /** Everything laid down for this place, the latest first, with who asked for it. */
+  /** All overrides for this area, newest first, each with its requester. */
   provisions: z.array(Provision.extend({ areaName: z.string(), byName: z.string(), madeAt: Moment })),
 })
 
@@ -71,7 +71,7 @@ export const listRules = operation({
   id: 'provisions.listRules',
   method: 'GET',
   path: '/organisations/:organisationId/rules',
-  summary: { zh: '在这里执行的全部规则', en: 'All rules as they read here' },
+  summary: { zh: '查询本地适用的全部规则', en: 'List all rules with their local values' },
   access: { may: 'read:organisation', within: 'organisationId', expect: readers },
   params: idParams('organisationId'),
   returns: z.object({ items: z.array(RuleHere) }),
@@ -81,7 +81,7 @@ export const putProvision = operation({
   id: 'provisions.putProvision',
   method: 'PUT',
   path: '/organisations/:organisationId/provisions/:provisionId',
-  summary: { zh: '规定一条规则在本地的内容（从某天起，双人办理）', en: 'Lay down how a rule reads here, from a day on; two people' },
+  summary: { zh: '设置地方规定及生效日期（双人办理）', en: 'Override a rule locally from a date (two-person approval)' },
   access: { may: 'set:rule', within: 'organisationId', expect: { ORG_DEPARTMENT: ['own', 'child'] } },
   params: idParams('organisationId', 'provisionId'),
   body: z.strictObject({
@@ -118,7 +118,7 @@ export const getRegion = operation({
   id: 'provisions.getRegion',
   method: 'GET',
   path: '/region',
-  summary: { zh: '平台所在省份和服务区域', en: 'The province of the installation, and the area it serves' },
+  summary: { zh: '查询平台所在省份和服务区域', en: "Get the installation's province and served area" },
   access: { public: true },
   returns: z.object({
     /** `code` has two digits. */

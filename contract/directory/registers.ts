@@ -12,20 +12,20 @@ const Register = z.object({
   words: Sentence,
   about: Sentence,
   keptBy: z.enum(['party', 'agencies']).nullable(),
-  /** None is added: each is a place of the tree. */
+  /** True if each entry is a node of the organisation or agency tree, so entries cannot be added. */
   isPlace: z.boolean(),
-  /** Everybody may read its entries. */
+  /** True if the entries are public. */
   open: z.boolean(),
   fields: z.record(z.string(), Field),
 })
 
 const Entry = z.object({
   id: Id,
-  /** The organisation or agency whose it is. */
+  /** The organisation or agency that owns the entry. */
   organisationId: Id,
   organisationName: z.string(),
   answers: Answers,
-  /** The last day on which it is used; null while nobody has said so. */
+  /** The last day of use; null if none is set. */
   until: Day.nullable(),
   version: Version,
 })
@@ -36,7 +36,7 @@ export const listRegisters = operation({
   id: 'registers.listRegisters',
   method: 'GET',
   path: '/registers',
-  summary: { zh: '有哪些名册，各登记什么', en: 'Which registers there are, and what they ask' },
+  summary: { zh: '查询名册种类及其字段', en: 'List the registers and their fields' },
   access: { public: true },
   returns: z.object({ items: z.array(Register) }),
 })
@@ -63,13 +63,13 @@ export const listEntries = operation({
   id: 'registers.listEntries',
   method: 'GET',
   path: '/organisations/:organisationId/registers/:register',
-  summary: { zh: '本单位和下级的一种名册', en: 'One register of an organisation and those below it' },
+  summary: { zh: '查询本单位及下级的名册条目', en: 'List the register entries of an organisation and its subordinates' },
   access: registerReading,
   params: at,
   query: PageQuery.extend({
-    /** Any text in it, or the name of whose it is. */
+    /** Searches the entry's text and its owner's name. */
     q: line(60).optional(),
-    /** Also what is no longer used. */
+    /** Includes entries that are no longer in use. */
     ended: z.literal('yes').optional(),
   }),
   returns: page(Entry).extend({ total: z.int() }),
@@ -80,11 +80,11 @@ export const listOpenEntries = operation({
   id: 'registers.listOpenEntries',
   method: 'GET',
   path: '/open-registers/:register',
-  summary: { zh: '大家都能看的名册：展厅、展品和网格', en: 'Registers that everybody may read: halls, exhibits and grids' },
+  summary: { zh: '查询展厅、展品、网格等公开名册', en: 'List the entries of a public register (halls, exhibits, grids)' },
   access: { public: true },
   params: z.strictObject({ register: Code }),
   query: PageQuery.extend({
-    /** Of this organisation alone. */
+    /** Only this organisation's entries. */
     of: Id.optional(),
     q: line(60).optional(),
   }),
@@ -96,7 +96,7 @@ export const getOpenEntry = operation({
   id: 'registers.getOpenEntry',
   method: 'GET',
   path: '/open-registers/:register/:entryId',
-  summary: { zh: '其中一项，如扫码看的一件展品', en: 'One of them, such as the exhibit whose code was scanned' },
+  summary: { zh: '查询公开名册条目详情', en: 'Get a public register entry, such as a scanned exhibit' },
   access: { public: true },
   params: z.strictObject({ register: Code, entryId: Id }),
   returns: Entry,
@@ -107,11 +107,11 @@ export const getEntry = operation({
   id: 'registers.getEntry',
   method: 'GET',
   path: '/organisations/:organisationId/registers/:register/:entryId',
-  summary: { zh: '名册里的一项和它的变更', en: 'One entry, and how it changed' },
+  summary: { zh: '查询名册条目及变更记录', en: 'Get a register entry with its history' },
   access: registerReading,
   params: at.extend({ entryId: Id }),
   returns: Entry.extend({
-    /** The newest first, each whole. */
+    /** Complete versions, newest first. */
     changes: z.array(EntryBody.extend({ version: Version, on: Day, byName: z.string() })),
   }),
   fails: ['NOT_FOUND'],
@@ -121,19 +121,19 @@ export const putEntry = operation({
   id: 'registers.putEntry',
   method: 'PUT',
   path: '/organisations/:organisationId/registers/:register/:entryId',
-  summary: { zh: '登记或更正一项', en: 'Write down an entry, or put it right' },
+  summary: { zh: '登记或更正名册条目', en: 'Create or correct a register entry' },
   access: keeping,
   params: at.extend({ entryId: Id }),
-  /** `version`: the one that was seen; without it the entry is new. */
+  /** `version` is the one last read. Omit it for a new entry. */
   body: EntryBody.extend({ version: Version.optional() }),
   returns: Entry,
   fails: ['NOT_FOUND', 'ID_TAKEN', 'STALE_VERSION'],
 })
 
-/** So many rows at a time. */
+/** Maximum rows per request. */
 export const mostRows = 500
 
-/** Whatever a cell of Excel can hold: what is wrong with it is said of its row, and the other rows go on. */
+/** Accepts any Excel cell, so that a bad value fails only its row and not the whole request. */
 const Cell = z.string().trim().max(32_767)
 
 export const putEntries = operation({
@@ -141,27 +141,30 @@ export const putEntries = operation({
   method: 'PUT',
   path: '/organisations/:organisationId/registers/:register/batches/:batchId',
   summary: {
-    zh: '按表格登记多项；先试一遍，看每行会怎样',
-    en: 'Write down many from a sheet; tried first, it says what each row would do',
+    zh: '按表格批量登记名册条目（可试运行）',
+    en: 'Import register entries from a spreadsheet, with an optional dry run',
   },
   access: keeping,
-  // So many exhibits with what is told of them.
+  // Large enough for a full batch of exhibits with their descriptions.
   bodyLimit: 4 * 1024 * 1024,
   params: at.extend({ batchId: Id }),
   body: z.strictObject({
-    /** Nothing is written down. */
+    /** Dry run: nothing is stored. */
     trial: z.boolean(),
-    /** The questions for which the sheet has a column: what others say stays as it is. */
+    /** The fields for which the spreadsheet has a column. Other fields keep their value. */
     asks: z.array(z.string().max(60)).max(100),
     rows: z
       .array(
         z.strictObject({
           answers: Answers,
-          /** A day. Stays as it is where the sheet has no column for it. */
+          /** A date. Unchanged if the spreadsheet has no such column. */
           until: Cell.nullable().optional(),
-          /** The one that the sheet was made from: what was changed since stays. Without it the sheet holds. */
+          /**
+           * The entry's version when the spreadsheet was exported; later changes are kept. Without it, the spreadsheet overwrites the
+           * entry.
+           */
           version: Version.optional(),
-          /** Whose it is, by its name; this organisation where it is empty. */
+          /** Name of the owning organisation. Empty means this organisation. */
           unit: Cell.default(''),
         }),
       )
@@ -169,7 +172,7 @@ export const putEntries = operation({
       .max(mostRows),
   }),
   returns: z.object({
-    /** One for each row; `newer`: the entry was changed since the sheet was made. Entries are known by the name of their organisation and their own. */
+    /** One result per row. `newer`: the entry changed after the export. Rows are matched to entries by organisation name and entry name. */
     verdicts: z.array(z.object({ verdict: z.enum(['added', 'changed', 'same', 'newer', 'wrong']), why: Sentence.nullable() })),
   }),
   fails: ['NOT_FOUND'],
@@ -179,7 +182,7 @@ export const listBatches = operation({
   id: 'registers.listBatches',
   method: 'GET',
   path: '/organisations/:organisationId/registers/:register/batches',
-  summary: { zh: '最近几次按表格登记', en: 'The latest sheets' },
+  summary: { zh: '查询最近的名册导入批次', en: 'List recent register imports' },
   access: keeping,
   params: at,
   returns: z.object({ items: z.array(z.object({ id: Id, on: Day, byName: z.string(), rows: z.int() })) }),
@@ -190,7 +193,7 @@ export const undoEntries = operation({
   id: 'registers.undoEntries',
   method: 'DELETE',
   path: '/organisations/:organisationId/registers/:register/batches/:batchId',
-  summary: { zh: '撤销一次按表格登记；之后又改过的保留', en: 'Take a sheet back; what was changed since stays' },
+  summary: { zh: '撤销名册导入（保留此后修改的条目）', en: 'Undo a register import, keeping entries changed since' },
   access: keeping,
   params: at.extend({ batchId: Id }),
   returns: z.object({ undone: z.int(), kept: z.int() }),

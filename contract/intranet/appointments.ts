@@ -1,4 +1,7 @@
-/** 任免: who fills the establishment, what would follow from moves, and travel documents. Appointments and journeys themselves are cases. Intranet only. */
+/**
+ * Appointments (任免): staffing of positions, simulation of moves, and travel documents. The appointments and journeys themselves are
+ * cases. Intranet only.
+ */
 import { z } from 'zod'
 import { deciding, keeping, Position, Unit } from './cadres.ts'
 import { formFormats } from './dossier.ts'
@@ -19,15 +22,15 @@ export const getEstablishment = operation({
   id: 'appointments.getEstablishment',
   method: 'GET',
   path: `${office}/establishment`,
-  summary: { zh: '编制和职数：核定、实有、空缺', en: 'The establishment: authorised, filled, vacant' },
+  summary: { zh: '查询编制和职数的核定、实有及空缺情况', en: 'Get the authorised, filled and vacant positions' },
   access: keeping,
   params,
   returns: z.object({
-    /** `filled`: people with an office or a registration there today. */
+    /** `filled` counts the people who hold an office or are registered in the unit today. */
     units: z.array(Unit.extend({ filled: z.int() })),
-    /** By unit, from its head down. `title`: with the unit. */
+    /** Sorted by unit, from its head down. `title` includes the unit's name. */
     items: z.array(Position.extend({ title: z.string(), holders: z.array(z.string()) })),
-    /** Kin who stand where they must not. */
+    /** Relatives whose positions violate the avoidance rules (任职回避). */
     kin: z.array(Sentence),
   }),
 })
@@ -36,7 +39,7 @@ export const abolishPosition = operation({
   id: 'appointments.abolishPosition',
   method: 'POST',
   path: `${office}/positions/:positionId/abolish`,
-  summary: { zh: '撤销职位；正在办理的任用随之终止', en: 'Abolish a position; appointments to it end with it' },
+  summary: { zh: '撤销职位并终止在办的任用', en: 'Abolish a position and end its pending appointments' },
   access: deciding,
   params: idParams('organisationId', 'positionId'),
   body: z.strictObject({}),
@@ -48,10 +51,10 @@ export const simulateMoves = operation({
   id: 'appointments.simulateMoves',
   method: 'POST',
   path: `${office}/simulation`,
-  summary: { zh: '模拟调整：职数、回避和任期；不改动任何记录', en: 'If these moved: places, avoidance and terms; nothing is changed' },
+  summary: { zh: '模拟干部调整，校验职数、回避和任期（不保存）', en: 'Simulate moves against position limits, avoidance rules and terms' },
   access: keeping,
   params,
-  /** Without a position they only leave. */
+  /** A move with a null `positionId` only removes the person from office. */
   body: z.strictObject({
     moves: z
       .array(z.strictObject({ cadreId: Id, positionId: Id.nullable(), keeps: z.boolean().default(false) }))
@@ -60,7 +63,7 @@ export const simulateMoves = operation({
   }),
   returns: z.object({
     findings: z.array(z.object({ cadreId: Id, weight: z.enum(findingWeights), sentence: Sentence })),
-    /** Positions whose holders would change in number. */
+    /** Positions whose number of holders would change. */
     changes: z.array(z.object({ id: Id, title: z.string(), places: z.int(), before: z.int(), after: z.int() })),
   }),
   fails: ['OWN_FILE'],
@@ -70,7 +73,7 @@ export const getAppointmentForm = operation({
   id: 'appointments.getAppointmentForm',
   method: 'GET',
   path: `${office}/appointments/:caseId/approval-form`,
-  summary: { zh: '这次任用的干部任免审批表', en: 'The form of appointment and removal, for this appointment' },
+  summary: { zh: '下载本次任用的干部任免审批表', en: 'Download the appointment and removal form for an appointment' },
   access: keeping,
   params: idParams('organisationId', 'caseId'),
   query: z.strictObject({ format: z.enum(formFormats) }),
@@ -82,11 +85,11 @@ export const listTravelDocuments = operation({
   id: 'appointments.listTravelDocuments',
   method: 'GET',
   path: `${office}/travel-documents`,
-  summary: { zh: '集中保管的出国（境）证件', en: 'The travel documents that the office holds' },
+  summary: { zh: '查询集中保管的出国（境）证件', en: "List the travel documents in the office's custody" },
   access: keeping,
   params,
   returns: z.object({
-    /** `number`: its end. `dueOn`: while it is handed out. */
+    /** `number` is the last part of the document number. `dueOn` is the return date while the document is on loan. */
     items: z.array(
       z.object({ id: Id, name: z.string(), document: Sentence, number: z.string(), until: Day.nullable(), dueOn: Day.nullable() }),
     ),

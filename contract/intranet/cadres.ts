@@ -1,4 +1,4 @@
-/** 干部: a person's file as dated facts, units and their positions, and who looked. Intranet only. */
+/** Cadres (干部): personnel files made of dated facts, units and positions, and the access log. Intranet only. */
 import { z } from 'zod'
 import { operation } from '../operation.ts'
 import { factKinds, levels, openingKinds, parts, purposes, sexes, unitKinds } from './personnel.ts'
@@ -8,7 +8,7 @@ import { AreaCode, Day, Done, Id, idParams, line, Moment, page, PageQuery, Versi
 const own = ['own'] as const
 const both = { PERSONNEL_OFFICER: own, PERSONNEL_HEAD: own }
 
-/** A file is kept by the committee that manages the person, and read by nobody above it. */
+/** Only the committee that manages a person can access their file. Its superiors cannot read it. */
 export const reading = { may: 'read:personnel', within: 'organisationId', expect: both } as const
 export const keeping = { may: 'keep:personnel', within: 'organisationId', expect: both } as const
 export const deciding = { may: 'decide:personnel', within: 'organisationId', expect: { PERSONNEL_HEAD: own } } as const
@@ -19,7 +19,7 @@ export const ForPurpose = z.strictObject({ purpose: z.enum(purposes, '请选择�
 
 const Answers = z.record(z.string(), z.unknown())
 
-/** `until` is the last day. `unitId` and `positionId`: where an office or a registration is; `kinId`: the file of a relative who has one. */
+/** `until` is inclusive. `unitId` and `positionId` locate an office or registration. `kinId` is a relative's own file, if any. */
 export const CadreFact = z.object({
   id: Id,
   cadreId: Id,
@@ -45,18 +45,18 @@ const Opening = z.object({
   reason: z.string(),
   at: Moment,
   until: Moment,
-  /** Of an emergency: the head who has taken note of it. */
+  /** For emergency access: the head who acknowledged it. */
   notedBy: z.string().nullable(),
 })
 
 export const CadreFile = Cadre.extend({
   facts: z.array(CadreFact),
-  /** Parts, and fields as `KIND.question`, that this purpose does not open. */
+  /** The parts and the fields (as `KIND.question`) that are hidden for this purpose. */
   closed: z.array(z.enum(parts)),
   closedFields: z.array(z.string()),
-  /** While the sealed part is open to the reader. */
+  /** Set while the caller has access to the sealed part. */
   opening: z.object({ id: Id, until: Moment }).nullable(),
-  /** Who reads, when, and the number of this look: it stands across screen and paper. */
+  /** The reader, the time and the access-log number, shown across screens and printouts. */
   watermark: z.string(),
 })
 
@@ -64,7 +64,7 @@ export const getFactForms = operation({
   id: 'cadres.getFactForms',
   method: 'GET',
   path: `${office}/fact-forms`,
-  summary: { zh: '干部信息各项的表', en: 'The form of each kind of fact' },
+  summary: { zh: '查询干部信息的各类表单', en: 'Get the form for each kind of cadre fact' },
   access: reading,
   params: idParams('organisationId'),
   returns: z.record(z.string(), z.record(z.string(), Field)),
@@ -74,7 +74,7 @@ export const putCadre = operation({
   id: 'cadres.putCadre',
   method: 'PUT',
   ...ofCadre,
-  summary: { zh: '建立干部档案，或更正姓名、性别', en: 'Open a file, or correct name and sex' },
+  summary: { zh: '建立干部档案，或更正姓名、性别', en: 'Create a cadre file, or correct its name and sex' },
   access: keeping,
   body: z.strictObject({ name: line(50), sex: z.enum(sexes), memberId: Id.nullable().default(null), version: Version.optional() }),
   returns: Cadre,
@@ -85,7 +85,7 @@ export const getCadre = operation({
   id: 'cadres.getCadre',
   method: 'GET',
   ...ofCadre,
-  summary: { zh: '查阅干部档案', en: 'Read a person’s file' },
+  summary: { zh: '查阅干部档案', en: 'Read a cadre file' },
   access: reading,
   query: ForPurpose,
   returns: CadreFile,
@@ -98,7 +98,7 @@ export const putFact = operation({
   id: 'cadres.putFact',
   method: 'PUT',
   ...ofFact,
-  summary: { zh: '记入或更正一项干部信息', en: 'Write down or correct a fact' },
+  summary: { zh: '登记或更正干部信息', en: 'Record or correct a fact in a cadre file' },
   access: keeping,
   body: z.strictObject({
     kind: z.enum(factKinds),
@@ -118,7 +118,7 @@ export const strikeFact = operation({
   id: 'cadres.strikeFact',
   method: 'DELETE',
   ...ofFact,
-  summary: { zh: '划去记错的一项；原文留存', en: 'Strike out a fact that was wrong; its wording is kept' },
+  summary: { zh: '作废有误的干部信息（原文留存）', en: 'Strike out an incorrect fact, keeping its text' },
   access: keeping,
   returns: Done,
   fails: ['OWN_FILE', 'SEALED', 'PROOF_NEEDED', 'AGREEMENT_NEEDED'],
@@ -127,23 +127,23 @@ export const strikeFact = operation({
 const unit = {
   name: line(60),
   kind: z.enum(unitKinds),
-  /** That of its head. */
+  /** The level of the unit's head. */
   level: z.enum(levels),
-  /** 编制. */
+  /** Authorised headcount (编制). */
   establishment: z.int().min(0).max(100_000),
-  /** The area it governs, where it is a government or committee of one. */
+  /** The area that the unit governs, if it is an area's government or committee. */
   areaCode: AreaCode.nullable(),
 }
 
 const position = {
   name: line(60),
   level: z.enum(levels),
-  /** 职数. */
+  /** Maximum number of holders at one time (职数). */
   places: z.int().min(1).max(1000),
   reportsTo: Id.nullable(),
-  /** One of those who lead the unit. */
+  /** True if the position is part of the unit's leadership. */
   leads: z.boolean(),
-  /** Organisation, personnel, discipline, supervision, audit or finance. */
+  /** True for work in organisation, personnel, discipline, supervision, audit or finance. */
   guarded: z.boolean(),
 }
 
@@ -154,7 +154,7 @@ export const listUnits = operation({
   id: 'cadres.listUnits',
   method: 'GET',
   path: `${office}/units`,
-  summary: { zh: '管理的单位和职位', en: 'The units of an office, and their positions' },
+  summary: { zh: '查询所管理的单位和职位', en: "List an office's units and positions" },
   access: reading,
   params: idParams('organisationId'),
   returns: z.object({ units: z.array(Unit), positions: z.array(Position) }),
@@ -164,7 +164,7 @@ export const putUnit = operation({
   id: 'cadres.putUnit',
   method: 'PUT',
   path: `${office}/units/:unitId`,
-  summary: { zh: '登记或修改单位和编制', en: 'Write down or change a unit and its establishment' },
+  summary: { zh: '登记或修改单位和编制', en: 'Create or update a unit and its authorised headcount' },
   access: keeping,
   params: idParams('organisationId', 'unitId'),
   body: z.strictObject({ ...unit, version: Version.optional() }),
@@ -176,7 +176,7 @@ export const putPosition = operation({
   id: 'cadres.putPosition',
   method: 'PUT',
   path: `${office}/units/:unitId/positions/:positionId`,
-  summary: { zh: '登记或修改职位和职数', en: 'Write down or change a position and its places' },
+  summary: { zh: '登记或修改职位和职数', en: 'Create or update a position and its number of holders' },
   access: keeping,
   params: idParams('organisationId', 'unitId', 'positionId'),
   body: z.strictObject({ ...position, version: Version.optional() }),
@@ -200,7 +200,7 @@ export const endOpening = operation({
   id: 'cadres.endOpening',
   method: 'POST',
   path: `${office}/openings/:openingId/end`,
-  summary: { zh: '重新密封；负责人同时确认已知悉', en: 'Seal it again; a head also takes note of it' },
+  summary: { zh: '重新密封档案（负责人同时确认知悉）', en: 'Reseal a file; a head also acknowledges the access' },
   access: keeping,
   params: idParams('organisationId', 'openingId'),
   body: z.strictObject({}),
@@ -211,7 +211,7 @@ export const listOpenings = operation({
   id: 'cadres.listOpenings',
   method: 'GET',
   path: `${office}/openings`,
-  summary: { zh: '密封部分的开启记录', en: 'When sealed parts were opened' },
+  summary: { zh: '查询密封部分的开启记录', en: 'List the accesses to sealed parts' },
   access: deciding,
   params: idParams('organisationId'),
   query: PageQuery,
@@ -222,21 +222,21 @@ export const listFileLooks = operation({
   id: 'cadres.listFileLooks',
   method: 'GET',
   path: `${office}/looks`,
-  summary: { zh: '谁查阅、导出过哪份档案', en: 'Who read or exported which file' },
+  summary: { zh: '查询干部档案的查阅和导出记录', en: 'List the reads and exports of cadre files' },
   access: deciding,
   params: idParams('organisationId'),
-  /** `q`: a name of either, or the number in a watermark. */
+  /** `q` matches the reader's name, the cadre's name or a watermark number. */
   query: PageQuery.extend({ q: z.string().trim().max(50).optional(), exports: z.literal('yes').optional() }),
   returns: page(
     z.object({
       id: Id,
       at: Moment,
       byName: z.string(),
-      /** Null: a list of many. */
+      /** Null if a list of several cadres was read. */
       name: z.string().nullable(),
       purpose: z.enum(purposes),
       parts: z.array(z.enum(parts)),
-      /** What was taken away; null when it was only read. */
+      /** The exported document; null if the file was only read. */
       paper: z.string().nullable(),
       mark: z.string(),
     }),

@@ -6,7 +6,7 @@ import { factKinds, levels } from './personnel.ts'
 import { vocabulary } from '../vocabulary.ts'
 import { Day, Done, Id, idParams, line, Month, page, PageQuery, Sentence, text, Version } from '../schemas.ts'
 
-/** The ten classes, the fourth and ninth by their sub-classes. Source: CADRE-FILE-10. */
+/** The ten classes of archived documents; classes 4 and 9 are split into sub-classes. Source: CADRE-FILE-10. */
 export const paperClasses = vocabulary({
   C1: { zh: '一 履历', en: '1 Curricula' },
   C2: { zh: '二 自传和思想', en: '2 Autobiography and thought' },
@@ -26,7 +26,7 @@ export const paperClasses = vocabulary({
   C10: { zh: '十 其他', en: '10 Other' },
 })
 
-/** 三龄, by the particular that each is counted from. */
+/** The three ages (三龄), keyed by the date field from which each is counted. */
 export const ages = vocabulary({
   bornOn: { zh: '年龄', en: 'Age' },
   workingSince: { zh: '工龄', en: 'Years of work' },
@@ -52,10 +52,10 @@ export const listCadres = operation({
   id: 'cadres.listCadres',
   method: 'GET',
   path: '/organisations/:organisationId/cadres',
-  summary: { zh: '干部名册，按姓名拼音排列', en: 'The files of an office, by the spelling of names' },
+  summary: { zh: '查询干部名册（按姓名拼音排序）', en: "List an office's cadre files, sorted by pinyin" },
   access: reading,
   params: idParams('organisationId'),
-  /** `q`: a name, its pinyin or initials, or a part of the office that is held. */
+  /** `q` matches a name, its pinyin or initials, or part of the title of a current office. */
   query: PageQuery.extend({ ...ForPurpose.shape, q: text(40).default(''), unitId: Id.optional(), level: z.enum(levels).optional() }),
   returns: page(Cadre.extend({ holds: z.array(z.string()), level: z.enum(levels).nullable() })).extend({ watermark: z.string() }),
 })
@@ -64,7 +64,7 @@ export const openFromRoster = operation({
   id: 'cadres.openFromRoster',
   method: 'PUT',
   path: `${ofCadre.path}/from-roster`,
-  summary: { zh: '从党员名册建立档案', en: 'Open a file from the roster' },
+  summary: { zh: '从党员名册建立档案', en: 'Create a cadre file from the member roster' },
   access: keeping,
   params: ofCadre.params,
   body: z.strictObject({ memberId: Id }),
@@ -76,7 +76,7 @@ export const importLrmx = operation({
   id: 'cadres.importLrmx',
   method: 'PUT',
   path: `${ofCadre.path}/lrmx`,
-  summary: { zh: '从 .lrmx 任免审批表建立档案，可先预览', en: 'Open a file from an .lrmx form, or see what that would write' },
+  summary: { zh: '从 .lrmx 任免审批表建立档案，可先预览', en: 'Create a cadre file from an .lrmx form, with an optional dry run' },
   access: keeping,
   params: ofCadre.params,
   query: z.strictObject({ trial: z.literal('yes').optional() }),
@@ -85,7 +85,7 @@ export const importLrmx = operation({
   returns: z.object({
     name: z.string(),
     facts: z.array(z.object({ kind: z.enum(factKinds), from: Day, until: Day.nullable(), answers: z.record(z.string(), z.unknown()) })),
-    /** What was assumed, and what was not taken. */
+    /** The assumptions made and the data not imported. */
     notes: z.array(Sentence),
   }),
   fails: ['LRMX_UNREADABLE', 'FILE_NOT_READABLE', 'HAS_FILE', 'OWN_FILE', 'ID_TAKEN', 'TOO_LARGE', 'PROOF_NEEDED', 'AGREEMENT_NEEDED'],
@@ -95,7 +95,7 @@ export const getApprovalForm = operation({
   id: 'cadres.getApprovalForm',
   method: 'GET',
   path: `${ofCadre.path}/approval-form`,
-  summary: { zh: '生成干部任免审批表', en: 'Make the form of appointment and removal' },
+  summary: { zh: '生成干部任免审批表', en: 'Generate the appointment and removal form' },
   access: reading,
   params: ofCadre.params,
   query: ForPurpose.extend({ format: z.enum(formFormats) }),
@@ -107,7 +107,7 @@ export const putPortrait = operation({
   id: 'cadres.putPortrait',
   method: 'PUT',
   path: `${ofCadre.path}/portrait`,
-  summary: { zh: '上传任免审批表用的照片', en: 'Upload the photo of the form' },
+  summary: { zh: '上传任免审批表用的照片', en: 'Upload the photo for the appointment and removal form' },
   access: keeping,
   params: ofCadre.params,
   ...picture,
@@ -123,11 +123,11 @@ const paper = {
   formedOn: Day,
   pages: z.int().min(1).max(5000),
   isCopy: z.boolean(),
-  /** The organ it came from. */
+  /** The body that supplied the document. */
   source: text(60),
   /** The fact that it proves. */
   factId: Id.nullable(),
-  /** What it says of the three days. */
+  /** The start dates of the three ages as this document states them. */
   states: z.partialRecord(z.enum(ages), Stated),
 }
 
@@ -137,12 +137,12 @@ export const getArchive = operation({
   id: 'cadres.getArchive',
   method: 'GET',
   path: `${ofCadre.path}/archive`,
-  summary: { zh: '档案目录、缺少的材料和“三龄”', en: 'The catalogue of an archive, what it lacks, and the three ages' },
+  summary: { zh: '查询档案目录、缺少的材料和“三龄”', en: "Get an archive's catalogue, missing documents and three ages" },
   access: reading,
   params: ofCadre.params,
   query: ForPurpose,
   returns: z.object({
-    /** By class, and in a class by the day they were formed. */
+    /** Sorted by class, then by document date. */
     papers: z.array(Paper),
     missing: z.array(z.object({ class: z.enum(paperClasses), title: z.string(), factId: Id.nullable(), on: Day })),
     ages: z.array(
@@ -180,7 +180,7 @@ export const putPaper = operation({
   id: 'cadres.putPaper',
   method: 'PUT',
   ...ofPaper,
-  summary: { zh: '把一份材料记入档案目录，或更正', en: 'Enter a paper in the catalogue, or correct it' },
+  summary: { zh: '登记或更正档案目录中的材料', en: 'Add or correct a document in the archive catalogue' },
   access: keeping,
   body: z.strictObject({ ...paper, version: Version.optional() }),
   returns: Done,
@@ -191,7 +191,7 @@ export const strikePaper = operation({
   id: 'cadres.strikePaper',
   method: 'DELETE',
   ...ofPaper,
-  summary: { zh: '从目录里撤出一份材料；记录和扫描件留存', en: 'Take a paper out of the catalogue; its entry and scans are kept' },
+  summary: { zh: '从档案目录撤出材料（记录和扫描件留存）', en: 'Remove a document from the catalogue, keeping its record and scans' },
   access: deciding,
   returns: Done,
   fails: ['OWN_FILE'],
@@ -203,7 +203,7 @@ export const putScan = operation({
   id: 'cadres.putScan',
   method: 'PUT',
   path: `${ofPaper.path}/scan`,
-  summary: { zh: '上传材料的一页扫描件', en: 'Upload one scanned page of a paper' },
+  summary: { zh: '上传材料的一页扫描件', en: 'Upload a scanned page of a document' },
   access: keeping,
   params: ofPaper.params,
   query: z.strictObject({ page: PageNumber }),
@@ -216,7 +216,7 @@ export const getScan = operation({
   id: 'cadres.getScan',
   method: 'GET',
   path: `${ofPaper.path}/scan`,
-  summary: { zh: '查阅材料的一页扫描件', en: 'Read one scanned page of a paper' },
+  summary: { zh: '查阅材料的一页扫描件', en: 'Read a scanned page of a document' },
   access: reading,
   params: ofPaper.params,
   query: ForPurpose.extend({ page: PageNumber }),
@@ -230,7 +230,7 @@ export const decideAge = operation({
   path: `${ofCadre.path}/rulings/:rulingId`,
   summary: {
     zh: '认定记载不一致的出生、参加工作或入党时间',
-    en: 'Decide a day of birth, of first work or of joining on which papers differ',
+    en: 'Decide a date of birth, first employment or party entry when documents conflict',
   },
   access: deciding,
   params: idParams('organisationId', 'cadreId', 'rulingId'),

@@ -1,4 +1,7 @@
-/** 人才评审, on the intranet only: the office blinds an application and seats reviewers, each gives a verdict alone, the head decides. */
+/**
+ * Talent review (人才评审). The office anonymises an application and assigns reviewers, each reviewer gives an independent verdict, and the
+ * head decides. Intranet only.
+ */
 import { z } from 'zod'
 import { operation } from '../operation.ts'
 import { vocabulary } from '../vocabulary.ts'
@@ -31,7 +34,7 @@ export const listJudged = operation({
   id: 'judging.listJudged',
   method: 'GET',
   path: '/organisations/:organisationId/judging',
-  summary: { zh: '人才申报一览', en: 'Applications of talents' },
+  summary: { zh: '查询送审的人才申报列表', en: 'List talent applications' },
   access: office,
   params: atOffice,
   query: PageQuery.extend({ which: z.enum(['open', 'ended']).default('open') }),
@@ -42,7 +45,7 @@ export const getJudged = operation({
   id: 'judging.getJudged',
   method: 'GET',
   path: '/organisations/:organisationId/judging/:applicationId',
-  summary: { zh: '一份人才申报和它的评审', en: 'An application and its review' },
+  summary: { zh: '查询人才申报及其评审情况', en: 'Get a talent application with its review' },
   access: office,
   params: ofOne,
   returns: Row.extend({
@@ -50,13 +53,13 @@ export const getJudged = operation({
     line: z.string(),
     signers: z.string(),
     recommendation: z.string(),
-    /** What reviewers read; until it was given to them, what the applicant wrote without the names on record. */
+    /** The text that reviewers read. Before they are assigned, it is the applicant's text with the known names removed. */
     text: z.string(),
-    /** Somebody has judged that text, so it stays. */
+    /** True once a reviewer has given a verdict; the text can then no longer change. */
     isFixed: z.boolean(),
-    /** So many verdicts are needed. */
+    /** The minimum number of verdicts. */
     least: z.int(),
-    /** All who review for the office, by name. */
+    /** All of the office's reviewers, sorted by name. */
     reviewers: z.array(
       z.object({
         accountId: Id,
@@ -65,7 +68,7 @@ export const getJudged = operation({
         conflict: Sentence.nullable(),
         seated: z.boolean(),
         answered: z.boolean(),
-        /** For the head alone, but that somebody stands aside. */
+        /** Visible only to the head, except for a recusal (`ASIDE`). */
         verdict: z.enum(reviewerVerdicts).nullable(),
         opinion: z.string(),
       }),
@@ -78,10 +81,10 @@ export const putReviewers = operation({
   id: 'judging.putReviewers',
   method: 'PUT',
   path: '/organisations/:organisationId/judging/:applicationId/reviewers',
-  summary: { zh: '把隐名的申报交给专家', en: 'Give a blinded application to reviewers' },
+  summary: { zh: '将隐名申报分派给评审专家', en: 'Assign an anonymised application to reviewers' },
   access: office,
   params: ofOne,
-  /** `reviewers`: those who are waited for; whoever has answered keeps their seat. */
+  /** `reviewers` lists those whose verdict is awaited. Reviewers who have already answered stay assigned. */
   body: z.strictObject({ text: line(4000), reviewers: z.array(Id).max(15) }),
   returns: Done,
   fails: ['NOT_FOUND', 'WRONG_STATE'],
@@ -105,12 +108,12 @@ export const listMyReviews = operation({
   id: 'judging.listMyReviews',
   method: 'GET',
   path: '/organisations/:organisationId/reviewing',
-  summary: { zh: '请我评审的申报', en: 'What I am asked to review' },
+  summary: { zh: '查询分派给本人评审的申报', en: 'List the applications assigned to me for review' },
   access: reviewer,
   params: atOffice,
   returns: z.object({
     declared: Declared.nullable(),
-    /** Those that are not decided yet, without name, unit or number. */
+    /** Undecided applications, without name, unit or number. */
     items: z.array(
       z.object({
         id: Id,
@@ -128,7 +131,7 @@ export const declareTies = operation({
   id: 'judging.declareTies',
   method: 'PUT',
   path: '/organisations/:organisationId/reviewer',
-  summary: { zh: '申明我的单位和要回避的人', en: 'Declare my unit and my ties' },
+  summary: { zh: '申明本人单位和回避关系', en: 'Declare my unit and conflicts of interest' },
   access: reviewer,
   params: atOffice,
   body: Declared,
@@ -139,7 +142,7 @@ export const putVerdict = operation({
   id: 'judging.putVerdict',
   method: 'PUT',
   path: '/organisations/:organisationId/reviewing/:seatId',
-  summary: { zh: '写评审意见，或者回避', en: 'Give my verdict, or stand aside' },
+  summary: { zh: '提交人才评审意见或申请回避', en: 'Submit my verdict or recuse myself' },
   access: reviewer,
   params: idParams('organisationId', 'seatId'),
   body: z.strictObject({ verdict: z.enum(reviewerVerdicts), opinion: text(2000) }),

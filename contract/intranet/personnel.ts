@@ -1,7 +1,7 @@
 /** Personnel vocabulary shared by the contract and the procedure definitions. Intranet only. */
 import { vocabulary } from '../vocabulary.ts'
 
-/** 职务层次, from the highest down. Source: 公务员法 18. */
+/** Levels of office (职务层次), highest first. Source: 公务员法 18. */
 export const levels = vocabulary({
   BUREAU_CHIEF: { zh: '厅局级正职', en: 'Bureau, chief' },
   BUREAU_DEPUTY: { zh: '厅局级副职', en: 'Bureau, deputy' },
@@ -21,7 +21,7 @@ export const unitKinds = vocabulary({
 
 export const sexes = vocabulary({ MALE: { zh: '男', en: 'Male' }, FEMALE: { zh: '女', en: 'Female' } })
 
-/** The parts of a file: what is opened or closed as one. */
+/** The sections of a file. Access is granted per section. */
 export const parts = vocabulary({
   BASIC: { zh: '基本情况', en: 'Particulars' },
   CAREER: { zh: '任职和职级', en: 'Offices and grades' },
@@ -67,7 +67,7 @@ export const partOf: Readonly<Record<FactKind, Part>> = {
   LETTER: 'SEALED',
 }
 
-/** Why a file is opened. Source: 干部人事档案工作条例 31. */
+/** Permitted purposes for reading a file. Source: 干部人事档案工作条例 31. */
 export const purposes = vocabulary({
   KEEPING: { zh: '档案维护和审核', en: 'Keeping and checking the file' },
   APPOINTMENT: { zh: '考察和任免', en: 'Inspection and appointment' },
@@ -76,7 +76,10 @@ export const purposes = vocabulary({
 })
 export type Purpose = (typeof purposes)[number]
 
-/** What each purpose opens, and the fields (`KIND.question`) that it leaves closed in these parts. None opens what is sealed. */
+/**
+ * The sections that each purpose may read, and the fields (`KIND.question`) that stay hidden in them. No purpose includes the sealed
+ * section.
+ */
 export const opens: Readonly<Record<Purpose, { parts: readonly Part[]; without: readonly string[] }>> = {
   KEEPING: { parts: ['BASIC', 'CAREER', 'EDUCATION', 'CONDUCT', 'FAMILY', 'ABROAD', 'ARCHIVE'], without: [] },
   APPOINTMENT: { parts: ['BASIC', 'CAREER', 'EDUCATION', 'CONDUCT', 'FAMILY', 'ARCHIVE'], without: [] },

@@ -1,4 +1,6 @@
-/** 公务员: what follows from their files. Whatever is decided about them is a case (procedures/intranet/servants.ts). Intranet only. */
+/**
+ * Civil servants (公务员): views derived from their files. Decisions about them are cases (procedures/intranet/servants.ts). Intranet only.
+ */
 import { z } from 'zod'
 import { ofCadre, reading } from './cadres.ts'
 import { operation } from '../operation.ts'
@@ -13,15 +15,18 @@ const Servant = z.object({
   id: Id,
   name: z.string(),
   unitId: Id.nullable(),
-  /** Their offices, as the file calls them. */
+  /** Titles of their offices, as written in the file. */
   offices: z.array(z.string()),
   grade: Sentence.nullable(),
   registeredOn: Day,
-  /** Of a recruit who has no grade yet. */
+  /** End of probation, for a recruit who has no grade yet. */
   trialUntil: Day.nullable(),
-  /** `from` is null while something must be done first, which the last line says. `room`: in the quota of their unit. */
+  /**
+   * The next promotion. `from` is null while a precondition is unmet; the last of `lines` names it. `room` says whether the unit's quota
+   * has a vacancy.
+   */
   next: z.object({ grade: Sentence.nullable(), from: Day.nullable(), lines: z.array(Sentence), room: Verdict.nullable() }),
-  /** What must follow from 不称职 and has not yet. */
+  /** The action still required after an “unfit” (不称职) result. */
   unfit: Sentence.nullable(),
   /** `month` is YYYY-MM. Null where the file has no day of birth. */
   retires: z.object({ month: z.string(), sentence: Sentence }).nullable(),
@@ -32,12 +37,12 @@ export const listServants = operation({
   id: 'servants.listServants',
   method: 'GET',
   path: `${office}/servants`,
-  summary: { zh: '公务员名册（按姓名），及单位的职级职数', en: 'Civil servants by name, and the quota of a unit' },
+  summary: { zh: '查询公务员名册及单位职级职数', en: "List civil servants by name, with a unit's grade quota" },
   access: reading,
   params: ofOffice,
   query: z.strictObject({ unitId: Id.optional() }),
   returns: z.object({
-    /** Without the reader and their relatives, who count in the quota all the same. */
+    /** Excludes the caller and their relatives, who still count towards the quota. */
     items: z.array(Servant),
     quota: z.array(z.object({ words: Sentence, sum: Sentence, most: z.int(), held: z.int(), ruleId: z.string() })),
     watermark: z.string(),
@@ -49,7 +54,7 @@ export const getRegistrationPaper = operation({
   method: 'GET',
   ...ofCadre,
   path: `${ofCadre.path}/registration`,
-  summary: { zh: '公务员登记表（PDF）', en: 'The form of registration as PDF' },
+  summary: { zh: '下载公务员登记表（PDF）', en: "Download a civil servant's registration form (PDF)" },
   access: reading,
   returns: z.unknown(),
   fails: ['OWN_FILE', 'WRONG_STATE', 'BUSY'],
@@ -61,15 +66,18 @@ export const getYearlySheet = operation({
   id: 'servants.getYearlySheet',
   method: 'GET',
   path: `${office}/units/:unitId/years/:year`,
-  summary: { zh: '一个单位一年的年度考核表', en: 'The sheet of a unit’s yearly assessment' },
+  summary: { zh: '查询单位的公务员年度考核表', en: "Get a unit's yearly assessment sheet" },
   access: reading,
   params: idParams('organisationId', 'unitId').extend({
     year: z.coerce.number().int().min(1990, '年份应在 1990 到 2199 之间 / between 1990 and 2199').max(2199),
   }),
   returns: z.object({
-    /** The words of the outcomes, by their names. */
+    /** The label of each outcome, by key. */
     outcomes: z.record(z.string(), Sentence),
-    /** By name. `outcome` is on record already; `may` are those that can be given, the usual one first, and `why` says why not all. */
+    /**
+     * Sorted by name. `outcome` is the recorded result. `may` lists the allowed outcomes, the usual one first; `why` explains any
+     * restriction.
+     */
     items: z.array(
       z.object({
         id: Id,
@@ -82,7 +90,7 @@ export const getYearlySheet = operation({
     ),
     cap: Cap,
     approvedCap: Cap,
-    /** While a sheet of this unit waits for the head. */
+    /** Set while the unit's sheet awaits the head's decision. */
     caseId: Id.nullable(),
     watermark: z.string(),
   }),
@@ -95,7 +103,7 @@ export const getServantFigures = operation({
   id: 'servants.getServantFigures',
   ...figures,
   path: `${office}/servant-figures`,
-  summary: { zh: '任意一天的公务员统计', en: 'The statistics of civil servants on any day' },
+  summary: { zh: '查询指定日期的公务员统计', en: 'Get civil servant statistics for a date' },
   returns: z.object({
     tables: z.array(
       z.object({ words: Sentence, rows: z.array(z.object({ words: Sentence, all: z.int(), women: z.int(), minorities: z.int() })) }),
@@ -107,7 +115,7 @@ export const getServantFiguresBook = operation({
   id: 'servants.getServantFiguresBook',
   ...figures,
   path: `${office}/servant-figures/book`,
-  summary: { zh: '公务员统计（Excel）', en: 'The same as a workbook' },
+  summary: { zh: '导出公务员统计（Excel）', en: 'Export civil servant statistics (Excel)' },
   returns: z.unknown(),
   fails: ['BUSY'],
 })

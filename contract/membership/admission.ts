@@ -28,18 +28,18 @@ export const motions = vocabulary({
   CANCEL: { zh: '取消预备党员资格', en: 'Cancellation' },
 })
 
-/** A day with the sum that leads to it. */
+/** A date with the calculation that produced it. */
 const Reckoned = z.object({ day: Day, sentence: Sentence })
 
 const Next = z.object({
-  /** Of the 25. */
+  /** Step number, 1 to 25. */
   number: z.int(),
   words: Sentence,
-  /** The organisation that does it. */
+  /** The organisation that takes the step. */
   by: z.string(),
   earliest: Reckoned.nullable(),
   latest: Reckoned.nullable(),
-  /** During a year of examinations: when it is over. */
+  /** During a year of observation: when that year ends. */
   ahead: Sentence.nullable(),
   late: z.boolean(),
 })
@@ -48,19 +48,19 @@ export const AdmissionRow = z.object({
   id: Id,
   memberId: Id,
   name: z.string(),
-  /** The end of its number, by which people of one name are told apart. */
+  /** The last digits of the case number, to distinguish people with the same name. */
   tag: z.string(),
   organisationId: Id,
   organisationName: z.string(),
   state: z.string(),
   stateWords: Sentence,
-  /** Null once it has ended. */
+  /** Null once the admission has ended. */
   next: Next.nullable(),
-  /** Papers that should be there by now. */
+  /** Documents that are due but missing. */
   missing: z.array(Sentence),
 })
 
-/** The five stages with their steps. A step that is done has no day where it was done before the platform, or needs none. */
+/** The five stages with their steps. A completed step has no date if it predates the platform or needs none. */
 const Stages = z.array(
   z.object({
     words: Sentence,
@@ -70,11 +70,14 @@ const Stages = z.array(
 
 export const Admission = AdmissionRow.extend({
   stages: Stages,
-  /** Mentors, introducers, the number of the book. */
+  /** Mentors, introducers and the application book's number. */
   facts: z.array(z.object({ words: Sentence, value: z.string() })),
-  /** Every day that follows from those on record. */
+  /** All dates calculated from the recorded ones. */
   sums: z.array(Sentence),
-  /** What is printed to be used, then the file in the order of the archive. `ON_PAPER`: the branch has it from before. `printed`: the platform writes it. */
+  /**
+   * Forms to print for use, then the file's documents in archive order. `ON_PAPER`: the branch holds an earlier paper original. `printed`:
+   * the platform generates it.
+   */
   papers: z.array(
     z.object({
       paper: z.string(),
@@ -83,28 +86,30 @@ export const Admission = AdmissionRow.extend({
       printed: z.boolean(),
     }),
   ),
-  /** What the caller may do, by `cases.takeStep` at the organisation of their post; `main` is what it waits for. */
+  /**
+   * The steps that the caller may take with `cases.takeStep` at their post's organisation. `main` marks the step that the case waits for.
+   */
   acts: z.array(
     z.object({
       step: z.string(),
       words: Sentence,
       main: z.boolean(),
       form: z.record(z.string(), Field),
-      /** With what its form comes filled in. */
+      /** Prefilled form values. */
       known: z.record(z.string(), z.unknown()),
     }),
   ),
   seen: z.int(),
-  /** Why the committee sent it back, while the branch has not gone on. */
+  /** The committee's reason for returning the case, until the branch takes the next step. */
   returned: z.string().nullable(),
-  /** What the last meeting resolved, while the committee has to decide on it. */
+  /** The last meeting's resolution, while it awaits the committee's decision. */
   resolved: Sentence.nullable(),
-  /** Where a meeting can decide something now. */
+  /** Set if a meeting can make a decision at this point. */
   meeting: z
     .object({
-      /** Empty for whoever may not plan it. */
+      /** Empty if the caller may not plan the meeting. */
       motions: z.array(z.enum(motions)),
-      /** Those that it could be put on, or is. */
+      /** Gatherings whose agenda can include the motion, or already does (`isOn`). */
       gatherings: z.array(z.object({ id: Id, title: z.string(), day: Day, isOn: z.boolean() })),
       /** Why the last vote about this person decided nothing. */
       amiss: Sentence.nullable(),
@@ -137,20 +142,20 @@ export const listAdmissions = operation({
   id: 'admission.listAdmissions',
   method: 'GET',
   path: '/organisations/:organisationId/admissions',
-  summary: { zh: '发展党员一览', en: 'Who is on the way to membership' },
+  summary: { zh: '查询发展党员列表', en: 'List admissions' },
   access: reading,
   params: idParams('organisationId'),
   query: z.strictObject({ ended: z.enum(['yes']).optional() }),
   returns: z.object({
-    /** Those for whom something is due first stand first; of those that ended, the latest. */
+    /** Earliest due date first. Ended admissions are listed newest first. */
     items: z.array(AdmissionRow),
-    /** There are more: an organisation further down shows them. */
+    /** True if the list is truncated. Query a subordinate organisation for the rest. */
     more: z.boolean(),
-    /** May the caller write down an application here? */
+    /** True if the caller may record an application here. */
     begins: z.boolean(),
-    /** On their way by the roster of this branch, and not here yet. */
+    /** People whom the branch's roster shows at an admission stage but who have no admission case yet. */
     toJoin: z.array(z.object({ memberId: Id, name: z.string(), identityMasked: z.string(), stage: z.string() })),
-    /** This year's, of this organisation or the nearest above that has one. It refuses nothing. */
+    /** This year's quota of this organisation, or of the nearest superior that has one. It is not enforced. */
     quota: z.object({ planned: z.int(), admitted: z.int(), underWay: z.int(), sentence: Sentence }).nullable(),
     /** Application books of this committee. */
     books: z.object({ free: z.int(), issued: z.int(), spoilt: z.int(), next: z.string().nullable() }).nullable(),
@@ -161,7 +166,7 @@ export const getAdmission = operation({
   id: 'admission.getAdmission',
   method: 'GET',
   path: one,
-  summary: { zh: '一个人的入党进程', en: 'The way of one person' },
+  summary: { zh: '查询入党进程详情', en: "Get one person's admission progress" },
   access: reading,
   params: idParams('organisationId', 'admissionId'),
   returns: Admission,
@@ -172,7 +177,7 @@ export const getAdmissionFile = operation({
   id: 'admission.getAdmissionFile',
   method: 'GET',
   path: `${one}/file`,
-  summary: { zh: '发展党员材料（PDF）：全套，或其中一份', en: 'The whole file of an admission, or one paper of it (PDF)' },
+  summary: { zh: '下载全套或单份发展党员材料（PDF）', en: 'Download an admission file or one of its documents (PDF)' },
   access: reading,
   params: idParams('organisationId', 'admissionId'),
   query: z.strictObject({ paper: z.string().max(20).optional() }),
@@ -184,10 +189,13 @@ export const joinAdmission = operation({
   id: 'admission.joinAdmission',
   method: 'PUT',
   path: one,
-  summary: { zh: '已在培养中的人从现在的阶段接着办', en: 'Somebody who is on their way goes on at their stage' },
+  summary: { zh: '从当前阶段接续办理发展党员', en: "Continue an existing candidate's admission from their current stage" },
   access: { may: 'write:member', within: 'organisationId', expect: { COMMITTEE_ADMIN: below, BRANCH_SECRETARY: below } },
   params: idParams('organisationId', 'admissionId'),
-  /** Of an applicant `appliedOn`, of an activist `activistOn`, of a target `targetOn` too; of somebody on probation at most `extendedUntil`. */
+  /**
+   * An applicant needs `appliedOn`, an activist `activistOn`, and a development target also `targetOn`. A probationary member takes at most
+   * `extendedUntil`.
+   */
   body: z.strictObject({
     memberId: Id,
     appliedOn: Day.optional(),
@@ -212,7 +220,7 @@ export const putOnAgenda = operation({
   id: 'admission.putOnAgenda',
   method: 'PUT',
   path: `${one}/gatherings/:gatheringId`,
-  summary: { zh: '列入会议议程，一人一项', en: 'Put it on the agenda of a meeting, an item for each person' },
+  summary: { zh: '将发展党员事项列入会议议程（一人一项）', en: "Add an admission motion to a meeting's agenda (one item per person)" },
   access: {
     may: 'write:gathering',
     within: 'organisationId',
@@ -231,7 +239,7 @@ export const putBooks = operation({
   id: 'admission.putBooks',
   method: 'PUT',
   path: '/organisations/:organisationId/admission-books',
-  summary: { zh: '登记领到的入党志愿书，或退回没有发出的', en: 'Take application books into stock, or give back those not issued' },
+  summary: { zh: '登记入党志愿书入库或退回', en: 'Add application books to the stock, or return unissued ones' },
   access: ofSuperiors,
   params: idParams('organisationId'),
   body: z.strictObject({ first: BookNumber, last: BookNumber, kept: z.boolean().default(true) }),
@@ -243,7 +251,7 @@ export const putQuota = operation({
   id: 'admission.putQuota',
   method: 'PUT',
   path: '/organisations/:organisationId/admission-quota',
-  summary: { zh: '给下级下达年度发展党员计划', en: 'Set the yearly quota of an organisation below' },
+  summary: { zh: '向下级下达年度发展党员计划', en: "Set a subordinate's yearly admission quota" },
   access: ofSuperiors,
   params: idParams('organisationId'),
   body: z.strictObject({ year: z.int().min(2000).max(2199), planned: z.int().min(0).max(1_000_000) }),
@@ -255,9 +263,9 @@ export const getMyAdmission = operation({
   id: 'admission.getMyAdmission',
   method: 'GET',
   path: '/me/admission',
-  summary: { zh: '我的入党进程', en: 'My way to membership' },
+  summary: { zh: '查询本人入党进程', en: 'Get my admission progress' },
   access: { self: true },
-  /** Nothing of what others wrote about them. Null for whoever has not applied. */
+  /** Excludes everything that others wrote about the caller. Null if the caller has not applied. */
   returns: AdmissionRow.pick({ organisationName: true, stateWords: true, next: true })
     .extend({ stages: Stages, ask: z.array(z.object({ words: Sentence, value: z.string() })) })
     .nullable(),

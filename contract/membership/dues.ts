@@ -1,4 +1,4 @@
-/** 党费: a member's own dues, and the book that an organisation keeps. Money is whole 分. */
+/** Party dues (党费): a member's own dues and an organisation's ledger (“book”). Amounts are integer 分. */
 import { z } from 'zod'
 import { duesCategories } from '#rules'
 import { operation } from '../operation.ts'
@@ -18,14 +18,14 @@ export const entryKinds = vocabulary({
   USED: { zh: '使用', en: 'Used' },
 })
 
-/** There is none for an employer who deducts, or for somebody who advances: neither is allowed. */
+/** Payment methods. Deduction by an employer and advance payment by another person are not allowed, so they are not listed. */
 export const ways = vocabulary({
   CASH: { zh: '现金', en: 'Cash' },
   TRANSFER: { zh: '本人转账', en: 'Own transfer' },
   ONLINE: { zh: '网上交纳', en: 'Online' },
 })
 
-/** What dues may be used for. Source: FEE-USE. */
+/** Permitted uses of dues. Source: FEE-USE. */
 export const uses = vocabulary({
   TRAINING: { zh: '培训党员', en: 'Training members' },
   MATERIAL: { zh: '党员教育的报刊、资料和设备', en: 'Papers, material and equipment for study' },
@@ -46,19 +46,19 @@ export const DuesEntry = z.object({
   number: z.string(),
   kind: z.enum(entryKinds),
   on: Day,
-  /** Less than nothing where it reverses another. */
+  /** Negative for a reversal. */
   fen: z.int(),
-  /** Of it, what goes to the centre. */
+  /** The share of the amount that goes to the party centre. */
   central: z.int(),
-  /** Who paid, or the other organisation. */
+  /** The payer, or the other organisation. */
   name: z.string(),
-  /** In whose book it stands, and who wrote it. */
+  /** The organisation whose ledger contains the entry. */
   organisationId: Id,
   organisationName: z.string(),
   months: z.array(z.object({ month: Month, fen: z.int() })),
   way: z.enum(ways).nullable(),
   use: z.enum(uses).nullable(),
-  /** Who brought the member's money. */
+  /** The person who delivered the member's money. */
   through: z.string(),
   note: z.string(),
   byName: z.string(),
@@ -69,7 +69,7 @@ export const DuesEntry = z.object({
 export const DuesAssessment = z.object({
   from: Month,
   category: z.enum(categories),
-  /** The base; of a farmer the amount that was agreed. */
+  /** The income base; for a farmer, the agreed amount. */
   fen: z.int().nullable(),
   percent: z.number().nullable(),
   monthly: z.int(),
@@ -83,10 +83,10 @@ export const DuesAssessment = z.object({
 export const DuesAccount = z.object({
   memberId: Id,
   name: z.string(),
-  /** The latest first. */
+  /** Newest first. */
   assessments: z.array(DuesAssessment),
   reliefs: z.array(z.object({ from: Month, until: Month, monthly: z.int() })),
-  /** Up to the last month that may be paid today, each with the branch that was the member's home in it. */
+  /** All months up to the last one payable today, each with the member's home branch at that time. */
   months: z.array(DuesMonth.extend({ home: z.string() })),
   paidUntil: Month.nullable(),
   entries: z.array(DuesEntry),
@@ -94,7 +94,7 @@ export const DuesAccount = z.object({
 
 const Figures = z.object({
   opening: z.int(),
-  /** By kind of entry, and what was used by purpose. */
+  /** `kinds`: totals by kind of entry. `uses`: spending by purpose. */
   kinds: z.record(z.enum(entryKinds), z.int()),
   uses: z.partialRecord(z.enum(uses), z.int()),
   central: z.int(),
@@ -102,7 +102,7 @@ const Figures = z.object({
 })
 
 export const DuesPublication = Figures.extend({
-  /** So few pay by their income that what was collected and remitted is left out. */
+  /** True if collected and remitted totals are hidden, because so few members pay by income that the totals could reveal it. */
   withheld: z.boolean(),
   organisationName: z.string(),
   year: z.int(),
@@ -116,10 +116,10 @@ const BankAccount = z.strictObject({
   number: z.string().regex(/^\d{8,32}$/, '账号是 8 到 32 位数字 / an account has 8 to 32 digits'),
 })
 
-/** Money sent from one book to another. */
+/** A transfer between two ledgers. */
 const Remittance = z.object({
   id: Id,
-  /** It goes down, and is there to be used. */
+  /** True for money sent down to a subordinate to spend. */
   isAllotment: z.boolean(),
   number: z.string(),
   on: Day,
@@ -127,24 +127,24 @@ const Remittance = z.object({
   to: z.string(),
   fen: z.int(),
   central: z.int(),
-  /** What the other side says has arrived; null while it has said nothing. */
+  /** The amount that the recipient confirmed; null until it confirms. */
   received: z.int().nullable(),
   note: z.string(),
 })
 
 export const DuesBook = z.object({
-  /** A branch collects from members; a committee receives from those below. */
+  /** True for a branch, which collects from members. A committee receives from its subordinates. */
   collects: z.boolean(),
-  /** The caller may see single amounts and write in the book. */
+  /** True if the caller may see individual amounts and write entries. */
   keeps: z.boolean(),
-  /** The caller may say who keeps it. */
+  /** True if the caller may appoint the fee clerks. */
   arranges: z.boolean(),
   day: z.int().nullable(),
   account: BankAccount.nullable(),
-  /** Who could keep it, and who does. */
+  /** The officers who can be fee clerks; `keeps` marks the current ones. */
   officers: z.array(z.object({ accountId: Id, name: z.string(), keeps: z.boolean(), isMe: z.boolean() })),
   superior: z.object({ name: z.string(), isCentre: z.boolean(), account: BankAccount.nullable() }),
-  /** Those who remit to it, and to whom it may allot. */
+  /** The subordinates that remit to this organisation and can receive allotments. */
   below: z.array(z.object({ id: Id, name: z.string() })),
   people: z.array(
     z.object({
@@ -152,16 +152,16 @@ export const DuesBook = z.object({
       name: z.string(),
       apart: Sentence.nullable(),
       paidUntil: Month.nullable(),
-      /** The first month that is open, ahead or not; null for whoever is not assessed or is exempt. */
+      /** The first unpaid month, which may be in the future. Null if the member is not assessed or is exempt. */
       openFrom: Month.nullable(),
-      /** The rest is for the fee clerk alone: the months that are not settled, and what to propose if this year is not assessed yet. */
+      /** For the fee clerk only: `months` are the unsettled months, and `proposed` is the suggested assessment if this year has none. */
       months: z.array(DuesMonth),
       proposed: z.object({ category: z.enum(categories).nullable(), fen: z.int().nullable(), from: Month }).nullable(),
     }),
   ),
-  /** For whoever keeps the book: two looks at a sum would tell one payment. */
+  /** Only for callers who manage the ledger, because two readings of a total would reveal a single payment. */
   money: z.object({ balance: z.int(), toRemit: z.int(), central: z.int(), toUse: z.int() }).nullable(),
-  /** The latest that are about no member. */
+  /** The latest entries that do not concern a member. */
   entries: z.array(DuesEntry),
   remitted: z.array(Remittance),
   incoming: z.array(Remittance),
@@ -172,12 +172,12 @@ export const getMyDues = operation({
   id: 'dues.getMyDues',
   method: 'GET',
   path: '/me/dues',
-  summary: { zh: '我的党费：怎么算的、交到哪月、收据', en: 'My dues: how they are reckoned, what is paid, receipts' },
+  summary: { zh: '查询本人党费标准、交纳情况和收据', en: 'Get my dues calculation, payments and receipts' },
   access: { self: true },
   returns: z.object({
-    /** Null for whoever is no member. */
+    /** Null if the caller is not a member. */
     account: DuesAccount.nullable(),
-    /** Who else sees the base. */
+    /** The fee clerks, who can also see the income base. */
     clerks: z.array(z.string()),
     day: z.int().nullable(),
     providers: z.array(z.object({ code: z.string(), words: Sentence })),
@@ -189,7 +189,7 @@ export const getMyReceipt = operation({
   id: 'dues.getMyReceipt',
   method: 'GET',
   path: '/me/dues/receipts/:entryId',
-  summary: { zh: '我的一张党费收据（PDF）', en: 'A receipt of mine (PDF)' },
+  summary: { zh: '下载本人党费收据（PDF）', en: 'Download my dues receipt (PDF)' },
   access: { self: true },
   params: idParams('entryId'),
   returns: z.unknown(),
@@ -200,11 +200,11 @@ export const putMyOrder = operation({
   id: 'dues.putMyOrder',
   method: 'PUT',
   path: '/me/dues/orders/:orderId',
-  summary: { zh: '在网上交我的党费：下单', en: 'Begin to pay my dues online' },
+  summary: { zh: '创建党费网上交纳订单', en: 'Create an order to pay my dues online' },
   access: { self: true },
   params: idParams('orderId'),
   body: z.strictObject({ provider: line(40), until: Month, fen: Amount }),
-  /** Where the provider takes the money. */
+  /** `payAt` is the provider's payment page. */
   returns: z.object({ payAt: z.string() }),
   fails: ['NOT_FOUND', 'NO_PROVIDER', 'NOT_THE_AMOUNT', 'PAID_LATE', 'TOO_FAR_AHEAD', 'KIND_NOT_APPLICABLE', 'ID_TAKEN'],
 })
@@ -214,8 +214,8 @@ export const tellPaid = operation({
   method: 'POST',
   path: '/dues/providers/:code/notices',
   summary: {
-    zh: '支付机构告知一笔已付（带签名，可重复发送）',
-    en: 'A payment provider says that an order is paid (signed; may be repeated)',
+    zh: '接收支付机构的支付结果通知（带签名，可重发）',
+    en: "Receive a provider's payment callback (signed, idempotent)",
   },
   access: { public: true },
   params: z.strictObject({ code: line(40) }),
@@ -228,10 +228,10 @@ export const payForTest = operation({
   id: 'dues.payForTest',
   method: 'POST',
   path: '/me/dues/orders/:orderId/test-payment',
-  summary: { zh: '测试支付：不扣钱，只在演示环境', en: 'The test provider takes no money and says it is paid; only in the demo' },
+  summary: { zh: '模拟支付（仅限演示环境，不扣款）', en: 'Simulate a payment without charging money (demo only)' },
   access: { self: true },
   params: idParams('orderId'),
-  /** What it has sent to `tellPaid`. */
+  /** The callback that the test provider sent to `tellPaid`. */
   returns: z.object({ message: z.string(), signature: z.string() }),
   fails: ['NOT_FOUND'],
 })
@@ -249,7 +249,7 @@ export const getBook = operation({
   id: 'dues.getBook',
   method: 'GET',
   path: book,
-  summary: { zh: '本组织的党费账', en: 'The dues book of an organisation' },
+  summary: { zh: '查询本组织的党费账', en: "Get an organisation's dues ledger" },
   access: keeping,
   params: idParams('organisationId'),
   returns: DuesBook,
@@ -260,7 +260,7 @@ export const putClerks = operation({
   id: 'dues.putClerks',
   method: 'PUT',
   path: `${book}/clerks`,
-  summary: { zh: '支部定下谁管党费、每月几号收', en: 'A branch says who keeps its dues, and on which day they are collected' },
+  summary: { zh: '设置支部党费管理人员和每月收缴日', en: "Set a branch's fee clerks and collection day" },
   access: keeping,
   params: idParams('organisationId'),
   body: z.strictObject({
@@ -275,7 +275,7 @@ export const putBankAccount = operation({
   id: 'dues.putBankAccount',
   method: 'PUT',
   path: `${book}/account`,
-  summary: { zh: '党委登记党费专户', en: 'A committee says into which account dues are remitted' },
+  summary: { zh: '登记党委的党费专户', en: "Set a committee's bank account for dues" },
   access: { ...keeping, fresh: true },
   params: idParams('organisationId'),
   body: BankAccount,
@@ -287,7 +287,7 @@ export const putAssessments = operation({
   id: 'dues.putAssessments',
   method: 'PUT',
   path: `${book}/assessments/:batchId`,
-  summary: { zh: '核定党费：一个人或全支部', en: 'Set the dues of one member, or of many' },
+  summary: { zh: '核定党费（单人或批量）', en: 'Assess the dues of one or more members' },
   access: keeping,
   params: idParams('organisationId', 'batchId'),
   body: z.strictObject({
@@ -297,7 +297,10 @@ export const putAssessments = operation({
       .max(500),
     /** Needed for a year that is assessed already. */
     reason: Reason.optional(),
-    /** The book began too early: months before `from` were paid on paper. Only while no payment is written in it. */
+    /**
+     * Moves a ledger start that was set too early: the months before `from` were paid on paper. Allowed only before any payment is
+     * recorded.
+     */
     anew: z.literal(true).optional(),
   }),
   returns: Done,
@@ -308,20 +311,20 @@ export const putCollection = operation({
   id: 'dues.putCollection',
   method: 'PUT',
   path: `${book}/collections/:batchId`,
-  summary: { zh: '收党费：勾到的人各记一笔', en: 'Collect dues: one entry for each name that was ticked' },
+  summary: { zh: '登记党费收缴（每人一笔）', en: 'Record collected dues, one entry per member' },
   access: keeping,
   params: idParams('organisationId', 'batchId'),
   body: z.strictObject({
-    /** `fen` is what the clerk saw and took. */
+    /** `fen` is the amount that the clerk saw and collected. */
     items: z
       .array(z.strictObject({ memberId: Id, until: Month, fen: Fen }))
       .min(1, '请勾上交了党费的人 / tick those who paid')
       .max(500),
     way: z.enum(['CASH', 'TRANSFER']).default('CASH'),
-    /** Today unless told. */
+    /** Default: today. */
     on: Day.optional(),
     gatheringId: Id.optional(),
-    /** A relative by name, or another member, who brought the money of one member. */
+    /** The relative (by name) or other member who delivered a single member's money. */
     through: z
       .strictObject({
         relative: line(60).optional(),
@@ -329,12 +332,12 @@ export const putCollection = operation({
         ownMoney: z.literal(true, '须是党员本人的钱，不得垫交、扣缴 / it must be the member’s own money: nobody advances or deducts dues'),
       })
       .optional(),
-    /** Why the branch takes it later than the rule says. */
+    /** The reason for accepting the payment later than the rule allows. */
     reason: Reason.optional(),
   }),
   returns: z.object({
     booked: z.array(z.object({ memberId: Id, entryId: Id, fen: z.int() })),
-    /** Somebody else was quicker, or the amount is another by now. */
+    /** Members who were skipped because the payment is already recorded or the amount has changed. */
     passedOver: z.array(z.object({ memberId: Id, why: Sentence })),
   }),
   fails: [...ofClerk, 'NOT_ON_ROSTER', 'PAID_LATE', 'TOO_FAR_AHEAD', 'ADVANCED', 'DATES_DISAGREE', 'ID_TAKEN'],
@@ -345,20 +348,20 @@ export const putEntry = operation({
   method: 'PUT',
   path: `${book}/entries/:entryId`,
   summary: {
-    zh: '记一笔：自愿多交、上缴、收到、下拨、使用、建账时的结余，或冲销记错的',
-    en: 'Write a contribution, remittance, arrival, allotment, use or what was held before, or reverse a mistake',
+    zh: '登记或冲销党费收支',
+    en: 'Record or reverse a dues ledger entry',
   },
   access: keeping,
   params: idParams('organisationId', 'entryId'),
   body: z.discriminatedUnion('kind', [
     z.strictObject({ kind: z.literal('VOLUNTARY'), memberId: Id, fen: Amount }),
     z.strictObject({ kind: z.literal('REMITTED'), fen: Amount }),
-    /** Of a remittance, or of an allotment. */
+    /** Confirms receipt of a remittance or allotment. */
     z.strictObject({ kind: z.literal('RECEIVED'), remittanceId: Id, fen: Fen, note: Reason.optional() }),
-    /** From the centre alone, which has no book here. */
+    /** Only for money from the party centre, which has no ledger on the platform. */
     z.strictObject({ kind: z.literal('ALLOTTED'), fen: Amount, note: Reason }),
     z.strictObject({ kind: z.literal('CARRIED'), fen: Amount, note: Reason }),
-    /** `toId`: who gets an allotment. */
+    /** `toId` is the recipient of an allotment. */
     z.strictObject({ kind: z.literal('USED'), use: z.enum(uses), toId: Id.optional(), fen: Amount, note: Reason }),
     z.strictObject({ kind: z.literal('REVERSAL'), entryId: Id, note: Reason }),
   ]),
@@ -370,7 +373,7 @@ export const getAccount = operation({
   id: 'dues.getAccount',
   method: 'GET',
   path: `${book}/members/:memberId`,
-  summary: { zh: '一名党员的党费', en: 'The dues of one member' },
+  summary: { zh: '查询党员的党费明细', en: "Get a member's dues" },
   access: keeping,
   params: idParams('organisationId', 'memberId'),
   returns: DuesAccount,
@@ -381,7 +384,7 @@ export const getReceipt = operation({
   id: 'dues.getReceipt',
   method: 'GET',
   path: `${book}/entries/:entryId/receipt`,
-  summary: { zh: '一笔的收据或凭单（PDF）', en: 'The receipt or voucher of an entry (PDF)' },
+  summary: { zh: '下载党费收据或凭单（PDF）', en: "Download an entry's receipt or voucher (PDF)" },
   access: keeping,
   params: idParams('organisationId', 'entryId'),
   returns: z.unknown(),
@@ -392,7 +395,7 @@ export const getBankFile = operation({
   id: 'dues.getBankFile',
   method: 'GET',
   path: `${book}/entries/:entryId/bank-file`,
-  summary: { zh: '一笔上缴交给银行的转账文件（CSV）', en: 'A remittance as a transfer file for the bank (CSV)' },
+  summary: { zh: '下载党费上缴的银行转账文件（CSV）', en: 'Download the bank transfer file for a remittance (CSV)' },
   access: keeping,
   params: idParams('organisationId', 'entryId'),
   returns: z.unknown(),
@@ -405,7 +408,7 @@ export const getLedger = operation({
   id: 'dues.getLedger',
   method: 'GET',
   path: `${book}/years/:year/ledger`,
-  summary: { zh: '一年的党费台账（Excel）', en: 'The dues ledger of a year (Excel)' },
+  summary: { zh: '导出年度党费台账（Excel）', en: "Export a year's dues ledger (Excel)" },
   access: keeping,
   params: ofYear,
   returns: z.unknown(),
@@ -416,7 +419,7 @@ export const publishYear = operation({
   id: 'dues.publishYear',
   method: 'PUT',
   path: `${book}/years/:year/publication`,
-  summary: { zh: '向党员公布一年的党费收支', en: 'Tell the members what came in and what it was used for in a year' },
+  summary: { zh: '向党员公布年度党费收支', en: "Publish a year's dues income and spending to the members" },
   access: keeping,
   params: ofYear,
   body: z.strictObject({}),
@@ -428,7 +431,7 @@ export const getPublicationPaper = operation({
   id: 'dues.getPublicationPaper',
   method: 'GET',
   path: `${book}/years/:year/publication`,
-  summary: { zh: '公布的党费收支，张贴件（PDF）', en: 'What was published of a year, for the notice board (PDF)' },
+  summary: { zh: '下载党费收支公布张贴件（PDF）', en: "Download a year's published dues figures for the notice board (PDF)" },
   access: keeping,
   params: ofYear,
   returns: z.unknown(),

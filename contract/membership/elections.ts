@@ -1,4 +1,7 @@
-/** 换届选举: what the pages of an election read, and the shapes of its `own` answers. It is opened and moved as every case is (../core/cases.ts). */
+/**
+ * Elections (换届选举): the data for election pages and the schemas of the `own` form fields. An election is opened and advanced like any
+ * case (../core/cases.ts).
+ */
 import { z } from 'zod'
 import { reading } from '../core/cases.ts'
 import { operation } from '../operation.ts'
@@ -33,16 +36,18 @@ const Few = z.array(Id).max(40)
 const Heads = z.int().min(0).max(9999)
 const Lists = z.strictObject({ MEMBER: Few, SECRETARY: Few, DEPUTY: Few })
 
-/** The answer `slate`. */
+/** The form field `slate`. */
 export const Nomination = z.strictObject({
   candidates: Lists,
   exclusions: z.array(z.strictObject({ memberId: Id, reason: z.enum(exclusionReasons) })).max(500),
 })
-/** The answer `consent`: when the superior agreed, and to which of the exclusions. */
+/** The form field `consent`: the date of the superior's approval and the exclusions it approved. */
 export const Consent = z.strictObject({ on: Day, excluded: z.array(Id).max(500) })
-/** The answer `sitting`. `absent` is read only where the platform has no gathering of that day; `agree` is the vote on the exclusions. */
+/**
+ * The form field `sitting`. `absent` is used only if no gathering is recorded for that day. `agree` counts the votes for the exclusions.
+ */
 export const HeadCount = z.strictObject({ on: Day, absent: z.array(Id).max(2000), agree: Heads, scrutineers: Few, counters: Few })
-/** The answer `tally`. */
+/** The form field `tally`. */
 export const Tally = z
   .strictObject({
     handedOut: Heads,
@@ -51,9 +56,9 @@ export const Tally = z
     votes: z.array(z.strictObject({ memberId: Id, agree: Heads, abstain: Heads })).max(100),
   })
   .meta({ id: 'ElectionTally' })
-/** The answer `leaving`. */
+/** The form field `leaving`. */
 export const Leaving = z.strictObject({ memberId: Id, reason: z.enum(dropOutReasons) })
-/** The answer `duties` 委员分工; whoever has none is a 委员. */
+/** The form field `duties` (委员分工). A member without an entry is an ordinary 委员. */
 export const Duties = z.array(z.strictObject({ memberId: Id, role: z.enum(['组织委员', '宣传委员', '纪检委员']) })).max(21)
 
 const Body = z.enum(['MEETING', 'COMMITTEE'])
@@ -62,26 +67,26 @@ const Sitting = z.object({ body: Body, on: Day, eligible: z.int(), present: z.in
 
 export const ElectionOutlook = z.object({
   county: z.string(),
-  /** Why this organisation does not elect; null where it does. */
+  /** The reason why this organisation holds no elections; null if it does. */
   refusal: Sentence.nullable(),
   /** The election that is under way. */
   runningId: Id.nullable(),
   term: z.object({ seq: z.int(), nominalEndOn: Day, extendedTo: Day.nullable() }).nullable(),
-  /** It has nobody in office, or lacks the committee that it should have: it may elect on any day. */
+  /** True if it may elect on any day, because it has no officers or lacks a required committee. */
   isFree: z.boolean(),
   full: z.int(),
   isBranch: z.boolean(),
-  /** As it is led today; a branch without a committee has no seats. */
+  /** The current leadership. A branch without a committee has no seats. */
   led: z.object({ seats: z.int(), secretary: z.boolean(), deputy: z.boolean() }),
 })
 
 export const Election = z.object({
   organisation: z.string(),
-  /** What the rules say of the request; once the result is reported, who is to be asked for their number. */
+  /** Rule checks of the request. After the result is reported: the people whose phone number is needed. */
   advice: z.array(Sentence),
-  /** Of everybody who is mentioned; two of one name are told apart. */
+  /** Names of all people mentioned, with identical names disambiguated. */
   names: z.record(Id, z.string()),
-  /** What was sent up last, and which of its exclusions have the superior's consent. */
+  /** `nomination`: the latest one submitted. `consented`: its exclusions that the superior approved. */
   nomination: Nomination.nullable(),
   consented: z.array(Id),
   course: z.object({
@@ -93,34 +98,34 @@ export const Election = z.object({
     round: Round.nullable(),
     sitting: Sitting.nullable(),
   }),
-  /** Every count, the first one first. */
+  /** All vote counts, oldest first. */
   sheets: z.array(
     z.object({
       entryId: Id,
       round: Round,
       sitting: Sitting,
       tally: Tally,
-      /** It was entered wrongly, or the election was declared void. */
+      /** True if the count was entered wrongly or the election was declared void. */
       struck: z.boolean(),
-      /** What whoever approves should know of how it was entered. */
+      /** Notes for the approver on how the count was entered. */
       notes: z.array(Sentence),
     }),
   ),
   left: z.array(Leaving),
   duties: Duties,
-  /** What must be put right before it goes on. */
+  /** Problems to fix before the election can continue. */
   obstacles: z.array(Sentence),
-  /** The day that was asked for, else that of the next meeting. */
+  /** The requested day, or else the day of the next meeting. */
   day: z.object({
     on: Day,
-    /** Who can vote and be elected, in stroke order. */
+    /** Members who can vote and be elected, in stroke order. */
     electable: z.array(Id),
-    /** Who casts the next ballot, and who may be written in on it. */
+    /** `electors`: the voters of the next ballot. `others`: the possible write-in candidates. */
     electors: z.array(Id),
     others: z.array(Id),
     gathering: z.object({ id: Id, title: z.string(), present: z.array(Id) }).nullable(),
   }),
-  /** `paper` is what `getElectionPaper` is asked for. */
+  /** Pass `paper` to `getElectionPaper`. */
   papers: z.array(z.object({ paper: z.string(), words: Sentence })),
 })
 
@@ -128,7 +133,7 @@ export const getElectionOutlook = operation({
   id: 'elections.getOutlook',
   method: 'GET',
   path: '/organisations/:organisationId/election',
-  summary: { zh: '换届前要知道的：任期、班子、正在办的换届', en: 'What a request for an election begins from' },
+  summary: { zh: '查询任期、班子和在办的换届', en: "Get an organisation's term, leadership and running election" },
   access: reading,
   params: idParams('organisationId'),
   returns: ElectionOutlook,
@@ -139,7 +144,7 @@ export const getElection = operation({
   id: 'elections.getElection',
   method: 'GET',
   path: '/organisations/:organisationId/cases/:caseId/election',
-  summary: { zh: '一次选举的候选人、计票和文书', en: 'Candidates, counts and papers of an election' },
+  summary: { zh: '查询选举的候选人、计票和文书', en: "Get an election's candidates, counts and documents" },
   access: reading,
   params: idParams('organisationId', 'caseId'),
   query: z.object({ on: Day.optional() }),
@@ -152,8 +157,8 @@ export const getElectionPaper = operation({
   method: 'GET',
   path: '/organisations/:organisationId/cases/:caseId/election/paper',
   summary: {
-    zh: '选举的请示、选票、计票单、报告或批复（PDF）',
-    en: 'A request, ballot, counting sheet, report or reply of an election (PDF)',
+    zh: '下载选举的请示、选票、计票单、报告或批复（PDF）',
+    en: "Download an election's request, ballot, counting sheet, report or reply (PDF)",
   },
   access: reading,
   params: idParams('organisationId', 'caseId'),

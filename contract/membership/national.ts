@@ -29,35 +29,35 @@ export const nationalItems = vocabulary({
 })
 export type NationalItem = (typeof nationalItems)[number]
 
-/** What a sheet may change in a record. Everything else changes by a paper: what somebody is, who they are and where they belong. */
+/** The fields that a spreadsheet may change. Status, identity and branch change only by an official document. */
 export const plainItems = ['name', 'gender', 'ethnicity', 'bornOn', 'education', 'work', 'phone', 'landline', 'address'] as const
 
-/** Rows of a sheet that is compared, and of one part of a sheet that is written down. */
+/** Row limits: for a compared spreadsheet, and for one batch of an import. */
 export const mostNationalRows = { compared: 5000, written: 200 }
 
-/** `cells`: as they stand, in the order of `items`, parted by tabs: a request holds 50,000 values at most. */
+/** `cells` holds the raw values in the order of `items`. They are joined by tabs because a request may contain at most 50,000 values. */
 const Row = z.strictObject({ line: z.int().min(1), cells: z.string().max(5000) })
 
-/** `items`: those for which the sheet has a column. */
+/** `items` lists the fields for which the spreadsheet has a column. */
 const sheetOf = (most: number) =>
   z.strictObject({ items: z.array(z.enum(nationalItems)).max(nationalItems.length), rows: z.array(Row).min(1).max(most) })
 
 const params = idParams('organisationId')
 const national = '/organisations/:organisationId/national-roster'
 
-/** Answers with a workbook, in which identity and mobile numbers are masked. */
+/** Returns a workbook with masked identity and mobile numbers. */
 export const getRosterBook = operation({
   id: 'statistics.getRosterBook',
   method: 'GET',
   path: '/organisations/:organisationId/roster-book',
-  summary: { zh: '导出党员名册（Excel，号码不完整）', en: 'Export the roster as Excel, numbers masked' },
+  summary: { zh: '导出党员名册（Excel，号码脱敏）', en: 'Export the roster as Excel, numbers masked' },
   access: listMembers.access,
   params,
   returns: z.unknown(),
   fails: ['TOO_MANY_RECORDS', 'AGREEMENT_NEEDED', 'BUSY'],
 })
 
-/** Always needs a second person, and each member sees that their numbers were taken. */
+/** Always needs a second person's approval. Each member can see that their numbers were exported. */
 export const getFullRosterBook = operation({
   ...getRosterBook,
   id: 'statistics.getFullRosterBook',
@@ -72,15 +72,15 @@ export const putRosterSheet = operation({
   method: 'PUT',
   path: '/organisations/:organisationId/roster-sheet',
   summary: {
-    zh: '按表格登记党员；先试一遍，看每行会怎样',
-    en: 'Register members from a sheet; tried first, it says what each row would do',
+    zh: '按表格批量登记党员（可试运行）',
+    en: 'Import members from a spreadsheet, with an optional dry run',
   },
   access: putMember.access,
   params,
-  /** `trial`: nothing is written down. */
+  /** `trial` is a dry run: nothing is stored. */
   body: sheetOf(mostNationalRows.written).extend({ trial: z.boolean() }),
   returns: z.object({
-    /** One for each row, which is written whole or not at all. `kept`: it differs only in what no sheet changes. */
+    /** One result per row; each row is stored atomically. `kept`: the row differs only in fields that a spreadsheet cannot change. */
     verdicts: z.array(z.object({ verdict: z.enum(['added', 'changed', 'same', 'kept', 'wrong']), why: Sentence.nullable() })),
   }),
   fails: ['TOO_MANY_RECORDS'],
@@ -90,7 +90,7 @@ export const putNationalRoster = operation({
   id: 'statistics.putNationalRoster',
   method: 'PUT',
   path: national,
-  summary: { zh: '上传全国系统的名册用来核对，代替上一份', en: 'Upload the national roster for comparison, in place of the last' },
+  summary: { zh: '上传全国系统名册用于核对（覆盖上一份）', en: 'Upload the national roster for comparison, replacing the previous one' },
   access: putMember.access,
   bodyLimit: 4 * 1024 * 1024,
   params,
@@ -138,7 +138,7 @@ export const listDifferences = operation({
   id: 'statistics.listDifferences',
   method: 'GET',
   path: `${national}/differences`,
-  summary: { zh: '现在的名册和上传的全国系统名册有什么不同', en: 'How the roster as it is now differs from the uploaded national one' },
+  summary: { zh: '查询现有名册与全国系统名册的差异', en: 'List the differences between the current and the national roster' },
   access: listMembers.access,
   params,
   query: PageQuery.extend({ kind: z.enum(differenceKinds).optional() }),
@@ -151,11 +151,11 @@ export const listDifferences = operation({
       identityMasked: z.string(),
       organisationId: Id,
       organisationName: z.string(),
-      /** Its row in the sheet. */
+      /** Row number in the spreadsheet. */
       line: z.int().nullable(),
-      /** What to know or to do. */
+      /** An explanation or recommended action. */
       note: Sentence.nullable(),
-      /** Numbers are masked. `canTake`: by `takeItem`. */
+      /** Numbers are masked. `canTake` is true if `takeItem` can copy the value. */
       fields: z.array(z.object({ item: z.enum(nationalItems), here: Sentence, there: Sentence, canTake: z.boolean() })),
     }),
   ).extend({
@@ -171,10 +171,10 @@ export const takeItem = operation({
   id: 'statistics.takeItem',
   method: 'PUT',
   path: `${national}/members/:memberId`,
-  summary: { zh: '按全国系统的名册更正一项', en: 'Take one item over from the national roster' },
+  summary: { zh: '按全国系统名册更正单项信息', en: 'Copy one field from the national roster' },
   access: putMember.access,
   params: idParams('organisationId', 'memberId'),
-  /** `there`: as it was shown, in Chinese. */
+  /** `there` is the national value as the caller saw it, in Chinese. */
   body: z.strictObject({ item: z.enum(plainItems), there: z.string().max(500) }),
   returns: Done,
   fails: ['NOT_FOUND', 'STALE_VERSION', 'DATES_DISAGREE', 'AGREEMENT_NEEDED', 'TOO_MANY_RECORDS'],

@@ -1,4 +1,7 @@
-/** 党内统计: an organisation and all below it as of 31 December, the difference to the year before, and the names behind each figure. */
+/**
+ * Party statistics (党内统计): figures for an organisation and its subordinates as of 31 December, the change from the previous year, and
+ * the names behind each figure.
+ */
 import { z } from 'zod'
 import { operation } from '../operation.ts'
 import { Day, Id, idParams, Moment, page, PageQuery, Sentence } from '../schemas.ts'
@@ -16,16 +19,16 @@ const reading = {
   expect: { ...committees, BRANCH_SECRETARY: below, RECORDER: below },
 } as const
 
-/** `cell` is what its names are asked for by; with `before.` in front of it, those of the year before. */
+/** Pass `cell` to `listCounted` to get the names. Prefix it with `before.` for the previous year. */
 const Figure = z.object({ cell: z.string(), words: Sentence, count: z.int() })
 
 const Figures = z.object({
   /** Members at the end of the year before, and of this one. */
   beginning: z.int(),
   end: z.int(),
-  /** From the ledger, negative for those who went. */
+  /** From the ledger of membership changes; departures are negative. */
   changes: z.array(Figure),
-  /** Who came or went without a row in the ledger: beginning, changes and these are the end. */
+  /** Arrivals and departures without a ledger row. beginning + changes + unexplained = end. */
   unexplained: z.array(Figure),
   sentence: Sentence,
   tables: z.array(z.object({ words: Sentence, rows: z.array(Figure.extend({ before: z.int() })) })),
@@ -35,15 +38,15 @@ const Figures = z.object({
 
 export const Statistics = z.object({
   year: z.int(),
-  /** What the organisation was called then. */
+  /** The organisation's name at that time. */
   name: z.string(),
-  /** `RUNNING`: the year is not over; `OPEN`: it is, and what is written down late still counts in it. */
+  /** `RUNNING`: the year is not over. `OPEN`: it is over, but late entries still count towards it. */
   state: z.enum(['RUNNING', 'OPEN', 'LOCKING', 'LOCKED']),
   lockBy: Day,
   locked: z.object({ at: Moment, byName: z.string() }).nullable(),
-  /** Only where the members are too many to be counted at once: it is asked for, and done county by county. */
+  /** Progress of a count by county, which must be requested. Set only if there are too many members to count at once. */
   counting: z.object({ done: z.int(), total: z.int(), at: Moment.nullable() }).nullable(),
-  /** Null until they are counted. */
+  /** Null until the count is complete. */
   figures: Figures.nullable(),
 })
 
@@ -51,7 +54,7 @@ export const getStatistics = operation({
   id: 'statistics.getStatistics',
   method: 'GET',
   path,
-  summary: { zh: '一年的党内统计', en: 'The statistics of a year' },
+  summary: { zh: '查询年度党内统计', en: "Get a year's statistics" },
   access: reading,
   params: ofYear,
   returns: Statistics,
@@ -62,7 +65,7 @@ export const countStatistics = operation({
   id: 'statistics.countStatistics',
   method: 'PUT',
   path: `${path}/count`,
-  summary: { zh: '逐县汇总党员很多的党组织', en: 'Count a large organisation, county by county' },
+  summary: { zh: '逐县汇总大型党组织的统计数据', en: 'Count a large organisation, county by county' },
   access: reading,
   params: ofYear,
   body: z.strictObject({}),
@@ -74,7 +77,10 @@ export const lockStatistics = operation({
   id: 'statistics.lockStatistics',
   method: 'PUT',
   path: `${path}/lock`,
-  summary: { zh: '锁定本级和下级一年的党内统计，不能撤销', en: 'Lock a year for an organisation and all below it, for ever' },
+  summary: {
+    zh: '锁定本级及下级年度党内统计（不可撤销）',
+    en: "Lock a year's statistics for an organisation and its subordinates (irreversible)",
+  },
   access: { may: 'change:organisation', within: 'organisationId', afterEnd: true, expect: committees },
   params: ofYear,
   body: z.strictObject({}),
@@ -86,7 +92,7 @@ export const listCounted = operation({
   id: 'statistics.listCounted',
   method: 'GET',
   path: `${path}/names`,
-  summary: { zh: '统计表里一个数的名单', en: 'The names behind one figure' },
+  summary: { zh: '查询统计数字对应的名单', en: 'List the names behind a figure' },
   access: { ...reading, may: 'read:member', expect: { ...reading.expect, PERSONNEL_OFFICER: below, PERSONNEL_HEAD: below } },
   params: ofYear,
   query: PageQuery.extend({ cell: z.string().max(60).default('members') }),
@@ -97,21 +103,21 @@ export const listCounted = operation({
       name: z.string(),
       organisationId: Id,
       organisationName: z.string(),
-      /** Of a change. */
+      /** The date, if the row is a change. */
       on: Day.nullable(),
-      /** What it adds to the figure: 1 or -1. */
+      /** The row's contribution to the figure: 1 or -1. */
       gain: z.int(),
     }),
   ),
   fails: ['DATES_DISAGREE', 'WRONG_STATE', 'TOO_MANY_ATTEMPTS'],
 })
 
-/** Answers with a PDF or a workbook. That of a locked year is the same PDF for ever, byte for byte. */
+/** Returns a PDF or a workbook. The PDF of a locked year is always byte-identical. */
 export const getStatisticsPaper = operation({
   id: 'statistics.getStatisticsPaper',
   method: 'GET',
   path: `${path}/paper`,
-  summary: { zh: '党内统计年报（PDF 或 Excel）', en: 'The statistics of a year as PDF or Excel' },
+  summary: { zh: '下载党内统计年报（PDF 或 Excel）', en: "Download a year's statistics (PDF or Excel)" },
   access: reading,
   params: ofYear,
   query: z.strictObject({ form: z.enum(['PDF', 'EXCEL']).default('PDF') }),

@@ -1,4 +1,7 @@
-/** 组织关系转接 beside its cases: what is on its way and stuck, what is proposed, and the signed files between provinces. */
+/**
+ * Membership transfers (组织关系转接), beyond the case operations: pending and stuck transfers, suggested transfers, and signed files
+ * exchanged between provinces.
+ */
 import { z } from 'zod'
 import { operation } from '../operation.ts'
 import { vocabulary } from '../vocabulary.ts'
@@ -19,7 +22,7 @@ export const listTransfers = operation({
   id: 'transfers.listTransfers',
   method: 'GET',
   path: '/organisations/:organisationId/transfers',
-  summary: { zh: '在途的组织关系转接，卡住的排在前面', en: 'Transfers on their way; those that are stuck first' },
+  summary: { zh: '查询在途的组织关系转接（滞留的在前）', en: 'List pending transfers, stuck ones first' },
   access: ofCommittees,
   params: idParams('organisationId'),
   returns: z.object({
@@ -33,13 +36,13 @@ export const listTransfers = operation({
         from: z.string(),
         to: z.string(),
         stateWords: Sentence,
-        /** Whose turn it is. */
+        /** The party that must act next. */
         waitsAt: z.string(),
         due: Day.nullable(),
         validUntil: Day.nullable(),
-        /** Why somebody should ring; null while it goes its way. */
+        /** The reason why the transfer is stuck and needs a phone call; null if it proceeds normally. */
         stuck: Sentence.nullable(),
-        /** A signed file for another province can be had: the letter, or the receipt. */
+        /** The signed file available for another province: the letter or the receipt. */
         file: z.enum(transferFiles).nullable(),
       }),
     ),
@@ -53,8 +56,8 @@ export const listProposals = operation({
   method: 'GET',
   path: '/me/transfer-proposals',
   summary: {
-    zh: '建议转接的流动党员：本人，以及本支部的',
-    en: 'Floating members who are proposed a transfer: oneself, and those of one’s branch',
+    zh: '查询本人及本支部流动党员的转接建议',
+    en: "List suggested transfers for me and my branch's floating members",
   },
   access: { self: true },
   returns: z.object({
@@ -62,38 +65,38 @@ export const listProposals = operation({
       z.object({
         memberId: Id,
         name: z.string(),
-        /** The branch that asks for them; null for oneself. */
+        /** The branch that applies on the member's behalf; null for the caller's own transfer. */
         branchId: Id.nullable(),
         /** A committee, or another province. */
         to: Sentence,
-        /** The committee of another province is not known here: it is to be answered as `addressee`. */
+        /** True if the user must fill in `addressee`, because the other province's committees are not on the platform. */
         asksAddressee: z.boolean(),
         why: Sentence,
-        /** What opens the case. */
+        /** The request body that opens the case. */
         opening: z.object({ procedure: z.string(), version: z.int(), answers: z.record(z.string(), z.unknown()) }),
       }),
     ),
   }),
 })
 
-/** JWS (ES256) by the root key of the province. The letter holds the identity number, so it is on record who took it. */
+/** Returns a JWS (ES256) signed with the province's root key. The download is audited because the letter contains the identity number. */
 export const getTransferFile = operation({
   id: 'transfers.getTransferFile',
   method: 'GET',
   path: '/organisations/:organisationId/transfers/:caseId/file',
-  summary: { zh: '给外省的介绍信或回执（签名文件）', en: 'The letter or the receipt for another province, as a signed file' },
+  summary: { zh: '下载发往外省的介绍信或回执（签名文件）', en: 'Download the signed letter or receipt for another province' },
   access: ofCommittees,
   params: idParams('organisationId', 'caseId'),
   returns: z.unknown(),
   fails: ['NOT_FOUND', 'WRONG_STATE'],
 })
 
-/** A letter opens a case, a receipt ends one; the same file twice does so once. */
+/** A letter opens a case and a receipt closes one. Importing the same file again has no effect. */
 export const importTransferFile = operation({
   id: 'transfers.importTransferFile',
   method: 'POST',
   path: '/organisations/:organisationId/transfer-files',
-  summary: { zh: '导入外省的介绍信或回执（签名文件）', en: 'Take in a signed letter or receipt of another province' },
+  summary: { zh: '导入外省的介绍信或回执（签名文件）', en: 'Import a signed letter or receipt from another province' },
   access: ofCommittees,
   params: idParams('organisationId'),
   body: z.strictObject({ file: z.string().min(1).max(20_000) }),

@@ -1,4 +1,4 @@
-/** Days of the branch, 政治生日 and 重温入党誓词, and a member's own part of the year, put together. */
+/** A branch's political birthdays (政治生日) and oath renewals (重温入党誓词), and the summary of a member's own year. */
 import { z } from 'zod'
 import { operation } from '../operation.ts'
 import { grades, reviewReaders, reviewStates, reviewWriters, Year } from './reviews.ts'
@@ -14,7 +14,7 @@ export const getPartyDays = operation({
   id: 'reviews.getPartyDays',
   method: 'GET',
   path: '/organisations/:organisationId/party-days',
-  summary: { zh: '当月的政治生日和重温誓词', en: 'Political birthdays and oaths renewed in a month' },
+  summary: { zh: '查询当月的政治生日和重温誓词记录', en: "List a month's political birthdays and oath renewals" },
   access: { may: 'read:review', within: 'organisationId', expect: reviewReaders },
   params: idParams('organisationId'),
   query: z.strictObject({
@@ -30,7 +30,7 @@ export const putOath = operation({
   id: 'reviews.putOath',
   method: 'PUT',
   path: '/organisations/:organisationId/oaths/:gatheringId',
-  summary: { zh: '在一次活动上重温了入党誓词', en: 'The oath was renewed at a gathering' },
+  summary: { zh: '登记重温入党誓词', en: 'Record an oath renewal at a gathering' },
   access: { may: 'write:review', within: 'organisationId', expect: reviewWriters },
   params: idParams('organisationId', 'gatheringId'),
   body: z.strictObject({ note: text(200).default('') }),
@@ -38,7 +38,7 @@ export const putOath = operation({
   fails: ['NOT_FOUND'],
 })
 
-/** My part of the year: what I have written and cast, with whom I talked, my political birthday. */
+/** The caller's year: self-assessment, ballot status, talks and political birthday. */
 export const MyLife = z.object({
   organisationId: Id.nullable(),
   organisationName: z.string(),
@@ -46,24 +46,24 @@ export const MyLife = z.object({
     .object({
       year: Year,
       state: z.enum(reviewStates),
-      /** Am I among those reviewed? */
+      /** True if the caller is among the reviewed members. */
       mine: z.boolean(),
       assessment: z.string(),
       ownGrade: z.enum(grades).nullable(),
-      /** My ballot is in the box; it cannot be taken out again. */
+      /** True if the caller has cast a ballot. It cannot be withdrawn. */
       cast: z.boolean(),
-      /** What I may do for myself now (steps.ts). */
+      /** The steps that the caller may take for themselves now (steps.ts). */
       may: z.array(z.enum(reviewStepNames)),
-      /** It was destroyed uncounted with all others from phones: I vote again, on paper. */
+      /** True if all phone ballots were destroyed uncounted, so the caller must vote again on paper. */
       destroyed: z.boolean(),
-      /** Whom I may rate: the others who get a grade. Empty until the ratings are open. */
+      /** The other graded members, whom the caller may rate. Empty until the rating opens. */
       others: z.array(z.object({ memberId: Id, name: z.string() })),
     })
     .nullable(),
   /** Years for which a letter is ready. */
   letters: z.array(Year),
   talks: z.array(Talk),
-  /** Members of my branch, to name whom I talked with. */
+  /** The members of the caller's branch, for choosing a talk partner. */
   branch: z.array(z.object({ memberId: Id, name: z.string() })),
   birthday: z.object({ joinedOn: Day, day: Day, years: z.int() }).nullable(),
 })
@@ -72,7 +72,7 @@ export const getMyLife = operation({
   id: 'reviews.getMyLife',
   method: 'GET',
   path: '/me/organisational-life',
-  summary: { zh: '我的评议、谈心谈话和政治生日', en: 'My review, talks and political birthday' },
+  summary: { zh: '查询本人的评议、谈心谈话和政治生日', en: 'Get my review, talks and political birthday' },
   access: { self: true },
   returns: MyLife,
 })

@@ -17,7 +17,7 @@ export const putAttendance = operation({
   id: 'meetings.putAttendance',
   method: 'PUT',
   path: `${gatheringPath}/attendance`,
-  summary: { zh: '点名', en: 'Roll-call by the recorder' },
+  summary: { zh: '提交点名结果', en: 'Record the roll-call' },
   offline: true,
   access: { may: 'write:gathering', within: 'organisationId', afterEnd: true, expect: gatheringWriters },
   params: gatheringParams,
@@ -26,12 +26,15 @@ export const putAttendance = operation({
   fails: ['NOT_FOUND', 'WRONG_STATE', 'NOT_ON_ROSTER', 'VOTES_DO_NOT_ADD_UP'],
 })
 
-/** The hot path: a member's own sign-in, by the rotating code on the wall or by one tap in the meeting window. Committed in groups. */
+/**
+ * A member signs in with the displayed rotating code, or with one tap during the meeting's time window. This is a hot path, so sign-ins are
+ * committed in batches.
+ */
 export const signInToGathering = operation({
   id: 'meetings.signInToGathering',
   method: 'PUT',
   path: `${gatheringPath}/sign-ins/:memberId`,
-  summary: { zh: '签到（扫动态码，或线上参会自行确认）', en: 'Sign in: rotating code, or self-confirmation online' },
+  summary: { zh: '签到（扫动态码，或线上参会自行确认）', en: 'Sign in to a gathering by rotating code or online confirmation' },
   offline: true,
   access: { may: 'attend:gathering', within: 'organisationId', expect: gatheringAttenders },
   params: idParams('organisationId', 'gatheringId', 'memberId'),
@@ -50,8 +53,8 @@ export const getSignInCode = operation({
   method: 'GET',
   path: `${gatheringPath}/sign-in-code`,
   summary: {
-    zh: '现场动态签到码（≤60 秒有效），和六位数字（≤2 分钟有效）',
-    en: 'Rotating sign-in code, valid at most 60 s, and six digits to type, valid at most two minutes',
+    zh: '获取动态签到码（≤60 秒有效）和六位数字码（≤2 分钟有效）',
+    en: 'Get the rotating sign-in code (valid up to 60 s) and six-digit code (up to 2 min)',
   },
   access: { may: 'write:gathering', within: 'organisationId', expect: gatheringWriters },
   params: gatheringParams,
@@ -72,12 +75,12 @@ export const askLeave = operation({
   fails: ['NOT_FOUND', 'WRONG_STATE', 'NOT_YOURS'],
 })
 
-/** Before the gathering: I shall come. Takes back a leave asked for. */
+/** Confirms attendance before the gathering and withdraws any leave request. */
 export const answerNotice = operation({
   id: 'meetings.answerNotice',
   method: 'PUT',
   path: `${gatheringPath}/answers/:memberId`,
-  summary: { zh: '回复通知：会到', en: 'Answer the notice: I shall come' },
+  summary: { zh: '回复会议通知，确认参加', en: 'Confirm that I will attend a gathering' },
   offline: true,
   access: { may: 'attend:gathering', within: 'organisationId', expect: gatheringAttenders },
   params: idParams('organisationId', 'gatheringId', 'memberId'),
@@ -86,12 +89,12 @@ export const answerNotice = operation({
   fails: ['NOT_FOUND', 'WRONG_STATE', 'NOT_YOURS', 'NOT_ON_ROSTER'],
 })
 
-/** Patrol mode: what a member on the way has to say, in words or as a voice note sent before as a file. */
+/** Patrol mode: a member who is travelling contributes a text, or a voice note uploaded earlier as a file. */
 export const putContribution = operation({
   id: 'meetings.putContribution',
   method: 'PUT',
   path: `${gatheringPath}/contributions/:contributionId`,
-  summary: { zh: '路上发言：文字或语音', en: 'Contribute from the way: text or voice' },
+  summary: { zh: '提交途中的文字或语音发言', en: 'Submit a remote text or voice contribution' },
   offline: true,
   access: { may: 'attend:gathering', within: 'organisationId', expect: gatheringAttenders },
   params: idParams('organisationId', 'gatheringId', 'contributionId'),
@@ -104,7 +107,7 @@ export const decideContribution = operation({
   id: 'meetings.decideContribution',
   method: 'PUT',
   path: `${gatheringPath}/contributions/:contributionId/decision`,
-  summary: { zh: '记录人决定：是否计为线上到会', en: 'The recorder decides whether it counts as present online' },
+  summary: { zh: '认定途中发言是否计为线上到会', en: 'Decide whether a remote contribution counts as online attendance' },
   offline: true,
   access: { may: 'write:gathering', within: 'organisationId', afterEnd: true, expect: gatheringWriters },
   params: idParams('organisationId', 'gatheringId', 'contributionId'),

@@ -15,11 +15,11 @@ export const dutyStates = vocabulary({
   EXEMPT: { zh: '已批准例外', en: 'Excepted' },
 })
 
-/** States that are asked for together. */
+/** Groups of states for filtering. */
 export const dutyGroups = {
   DONE: ['MET', 'MET_LATE_ENTRY'],
   OPEN: ['UPCOMING', 'DUE_SOON'],
-  /** All that are asked for at all: a share is of these. */
+  /** All duties that apply: the denominator of a completion rate. */
   ASKED: ['MET', 'MET_LATE_ENTRY', 'UPCOMING', 'DUE_SOON', 'MISSED'],
 } as const
 
@@ -34,10 +34,10 @@ export const Duty = z.object({
   ruleVersion: z.string(),
   /** 《…》第…条, or only the document where the article is not verified. */
   citation: z.string(),
-  /** `2026-03`, `2026-Q1`, `2026`, or `-` for a standing duty. */
+  /** `2026-03`, `2026-Q1`, `2026`, or `-` for a permanent duty. */
   period: z.string(),
   periodStart: Day,
-  /** `2199-12-31` for a standing duty without a last day. */
+  /** `2199-12-31` for a permanent duty without a deadline. */
   periodEnd: Day,
   state: z.enum(dutyStates),
   required: z.int(),
@@ -58,18 +58,18 @@ export const listDuties = operation({
   id: 'duties.listDuties',
   method: 'GET',
   path: '/organisations/:organisationId/duties',
-  summary: { zh: '党组织及其下级的应办事项', en: 'Duties of an organisation and those below it' },
+  summary: { zh: '查询党组织及其下级的应办事项', en: 'List the duties of an organisation and its subordinates' },
   access: { may: 'read:duty', within: 'organisationId', expect: dutyReaders },
   params: idParams('organisationId'),
   query: PageQuery.extend({
-    /** `DONE`: met, also by late entry · `OPEN`: neither met nor missed yet. */
+    /** `DONE`: met, including by late entry. `OPEN`: neither met nor missed yet. */
     state: z.enum([...dutyStates, 'DONE', 'OPEN', 'ASKED']).optional(),
     ruleId: z.string().max(40).optional(),
     /** As in `Duty.period`. */
     period: z.string().max(7).optional(),
     from: Day.optional(),
     until: Day.optional(),
-    /** Only what has to be done by the end of this month: its period ends in it. */
+    /** Only duties whose period ends in this month. */
     endsIn: Month.optional(),
     /** `own` only this organisation; `below` its whole subtree. */
     reach: z.enum(['own', 'below']).default('own'),
@@ -81,10 +81,10 @@ export const summariseDuties = operation({
   id: 'duties.summariseDuties',
   method: 'GET',
   path: '/organisations/:organisationId/duty-summary',
-  summary: { zh: '本期应办事项汇总（只有数量，没有排名）', en: 'Duties of the current period, counts only' },
+  summary: { zh: '汇总本期应办事项（仅计数，不排名）', en: "Count the current period's duties by state, without ranking" },
   access: { may: 'read:duty', within: 'organisationId', expect: dutyReaders },
   params: idParams('organisationId'),
-  /** Of the month, quarter and year that hold this day; without one, of today's and of what is open without a period. */
+  /** Covers the month, quarter and year that contain `on`. Default: today's periods plus the open duties without a period. */
   query: z.strictObject({ on: Day.optional() }),
   returns: z.object({
     items: z.array(
@@ -105,28 +105,28 @@ export const listToHelp = operation({
   method: 'GET',
   path: '/organisations/:organisationId/to-help',
   summary: {
-    zh: '可以帮一把的党组织：到期没办成的和本月还差的事，按地区或等了多久排列，不计数不排名',
-    en: 'Organisations to help: what was not done in time and what this month still lacks, by area or by how long it has waited, without counts or ranks',
+    zh: '查询有逾期或本月未办事项的党组织（不计数、不排名）',
+    en: "List organisations that need help with overdue or this month's duties, without counts or ranks",
   },
   access: { may: 'read:duty', within: 'organisationId', expect: dutyReaders },
   params: idParams('organisationId'),
   query: PageQuery.extend({
-    /** `area`: all, place by place; `waiting`: only the first, what has waited longest on top. */
+    /** `area`: all organisations, sorted by area. `waiting`: only the first ones, longest wait first. */
     order: z.enum(['area', 'waiting']).default('area'),
   }),
   returns: page(
     z.object({
       organisationId: Id,
       organisationName: z.string(),
-      /** Where it lies: its superiors below the one that asks, the highest first. */
+      /** The organisation's superiors below the queried one, highest first. */
       trail: z.string(),
-      /** By `waiting`: more is missing below the same secretary. */
+      /** With order `waiting`: true if more duties are open under the same secretary. */
       others: z.boolean(),
-      /** Whom to ring: of the highest organisation on the way there, below the one that asks, that has a secretary on record. */
+      /** The person to call: the secretary of the highest organisation that has one, on the path below the queried organisation. */
       secretary: z.object({ organisationId: Id, organisationName: z.string(), memberId: Id, name: z.string() }).nullable(),
       items: z.array(
         Duty.pick({ ruleId: true, ruleName: true, kind: true, period: true, periodStart: true, periodEnd: true, citation: true }).extend({
-          /** What help would do, one sentence. */
+          /** The suggested help, in one sentence. */
           help: Sentence,
         }),
       ),
@@ -139,22 +139,22 @@ export const listToRing = operation({
   method: 'GET',
   path: '/organisations/:organisationId/to-ring',
   summary: {
-    zh: '要打电话告诉的人：在应到名单上、手机上收不到通知',
-    en: 'Whom to ring: expected soon, and not reached by the app or by text message',
+    zh: '查询需电话通知的应到人员',
+    en: 'List expected members who need a phone call because the app and SMS do not reach them',
   },
   access: { may: 'write:gathering', within: 'organisationId', expect: gatheringWriters },
   params: idParams('organisationId'),
   returns: z.object({
     items: z.array(
       z.object({
-        /** Of the gathering, or of the branch whose review it is. */
+        /** The gathering's id, or the branch's id for a review. */
         id: Id,
-        /** The year whose 民主评议 they are asked to take part in; null for a gathering. */
+        /** The year of the democratic review (民主评议); null for a gathering. */
         review: z.string().nullable(),
         title: z.string(),
         plannedStart: Moment.nullable(),
         place: z.string(),
-        /** They have to hear that it does not take place. */
+        /** True if the call is to announce a cancellation. */
         calledOff: z.boolean(),
         people: z.array(z.object({ memberId: Id, name: z.string() })),
       }),

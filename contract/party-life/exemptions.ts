@@ -1,4 +1,4 @@
-/** 长期免到 and 送学上门: who is exempted from coming for a year, and visits to them. */
+/** Yearly exemptions from attendance (长期免到) and home visits to exempt members (送学上门). */
 import { z } from 'zod'
 import { gatheringWriters } from './meetings.ts'
 import { operation } from '../operation.ts'
@@ -6,17 +6,17 @@ import { Day, Id, idParams, line, Sentence, Version } from '../schemas.ts'
 
 export const exemptionReasons = ['AGE_OR_DISABILITY', 'ILLNESS', 'FLOATING', 'OTHER'] as const
 
-/** 送学上门: the branch went to somebody who cannot come. */
+/** A home visit (送学上门) by the branch to a member who cannot attend. */
 export const HomeVisit = z.strictObject({ id: Id, on: Day, visitors: line(60), brought: line(200) })
 
-/** 长期免到: set once a year for the old and ill, so that nobody asks for leave each time. */
+/** An exemption (长期免到) is set once a year for an old or ill member, who then need not ask for leave each time. */
 export const Exemption = z.object({
   id: Id,
   memberId: Id,
   name: z.string(),
   year: z.int(),
   reason: z.enum(exemptionReasons),
-  /** First day on which it no longer holds; null while it does. */
+  /** The first day on which the exemption no longer applies; null while it is active. */
   endedOn: Day.nullable(),
   setByName: z.string(),
   visits: z.array(HomeVisit),
@@ -29,13 +29,13 @@ export const listExemptions = operation({
   id: 'meetings.listExemptions',
   method: 'GET',
   path: exemptionPath,
-  summary: { zh: '长期免到的党员和送学上门', en: 'Members exempted for the year, and visits to them' },
+  summary: { zh: '查询长期免到党员和送学上门记录', en: "List a year's exempt members and home visits" },
   access: { may: 'write:gathering', within: 'organisationId', expect: gatheringWriters },
   params: idParams('organisationId'),
   query: z.strictObject({ year: z.coerce.number().int().min(1990).max(2199).optional() }),
   returns: z.object({
     items: z.array(Exemption),
-    /** What exemption and visits mean, with their rules. */
+    /** Explanations of exemptions and visits, each with its rule. */
     means: z.array(z.object({ ruleId: z.string(), sentence: Sentence })),
   }),
 })
@@ -44,7 +44,7 @@ export const putExemption = operation({
   id: 'meetings.putExemption',
   method: 'PUT',
   path: `${exemptionPath}/:exemptionId`,
-  summary: { zh: '定下本年长期免到的党员', en: 'Exempt a member for the year' },
+  summary: { zh: '登记本年度长期免到党员', en: 'Exempt a member for the year' },
   offline: true,
   access: {
     may: 'write:gathering',
@@ -68,7 +68,7 @@ export const putHomeVisit = operation({
   id: 'meetings.putHomeVisit',
   method: 'PUT',
   path: `${exemptionPath}/:exemptionId/visits/:visitId`,
-  summary: { zh: '记一次送学上门', en: 'Note a visit to a member who cannot come' },
+  summary: { zh: '登记送学上门', en: 'Record a home visit' },
   offline: true,
   access: { may: 'write:gathering', within: 'organisationId', expect: gatheringWriters },
   params: idParams('organisationId', 'exemptionId', 'visitId'),

@@ -29,10 +29,10 @@ export const floatSides = vocabulary({
   RECORD: { zh: '活动记录', en: 'Record' },
 })
 
-/** Twelve-digit area code (GB/T 2260 and its townships), or the six digits of a county or of a province outside. */
+/** A twelve-digit area code (GB/T 2260 plus townships), or the six-digit code of a county or another province. */
 const AreaCode = z.string().regex(/^\d{6}(\d{6})?$/, '需要 6 位或 12 位区划代码 / must be an area code of 6 or 12 digits')
 
-/** Where somebody goes, in codes and words: the place of work or residence, never where a phone is. */
+/** The member's stated place of work or residence. Never a phone's location. */
 export const Destination = z.strictObject({
   areaCode: AreaCode,
   place: text(120).default(''),
@@ -47,7 +47,7 @@ export const RegistrationInput = z.strictObject({
   destination: Destination,
   outOn: Day,
   expectedBackOn: Day.nullable().default(null),
-  /** 支部联系人: who of the home branch keeps contact. */
+  /** The member's contact person in the home branch (支部联系人). */
   contactId: Id.nullable().default(null),
   note: text(200).default(''),
   version: Version.optional(),
@@ -55,7 +55,7 @@ export const RegistrationInput = z.strictObject({
 
 export const Clock = z.object({ ruleId: z.string(), dueOn: Day, late: z.boolean(), sentence: Sentence })
 
-/** One entry of the history. A contact says that it took place and how, never what was said. */
+/** One history entry. For a contact, only the fact and the method are stored, never the content. */
 export const FloatEntry = z.object({
   id: Id,
   action: z.enum(floatActions),
@@ -67,17 +67,17 @@ export const FloatEntry = z.object({
   note: z.string(),
 })
 
-/** 电子流动党员活动证, as the three sides see it. */
+/** The electronic activity pass (电子流动党员活动证) as member, home and host see it. */
 export const Pass = z.object({
   id: Id,
-  /** To be typed at a counter. */
+  /** The pass number, for manual entry at a counter. */
   number: z.string(),
   state: z.enum(passStates),
   issuedOn: Day,
   validUntil: Day,
   issuerId: Id,
   issuerName: z.string(),
-  /** The host that took the member in, and so signed too. */
+  /** The host that registered the member's arrival and thereby co-signed the pass. */
   coSignedByName: z.string(),
   coSignedOn: Day.nullable(),
   reason: z.string(),
@@ -98,11 +98,11 @@ export const RegistrationRow = z.object({
   state: z.enum(floatStates),
   hostId: Id.nullable(),
   hostName: z.string(),
-  /** The branch of the host the member takes part in, and its group. */
+  /** The host's branch to which the member is assigned. */
   branchId: Id.nullable(),
   branchName: z.string(),
   passState: z.enum(passStates).nullable(),
-  /** The clock that ends first. */
+  /** The earliest deadline. */
   clock: Clock.nullable(),
 })
 
@@ -112,25 +112,27 @@ export const Registration = RegistrationRow.extend({
   note: z.string(),
   groupId: Id.nullable(),
   reportedOn: Day.nullable(),
-  /** How to reach the member: masked; the home branch knows the number. */
+  /** The home branch can look up the full number. */
   phoneMasked: z.string(),
   pass: Pass.nullable(),
   clocks: z.array(Clock),
   entries: z.array(FloatEntry),
-  /** Has the branch that the member belongs to written a letter of membership for it? One of a former branch is not good any more. */
+  /**
+   * True if the member's current branch has issued a letter of membership for this absence. A former branch's letter is no longer valid.
+   */
   hasLetter: z.boolean(),
   /** Steps the caller may take now. */
   may: z.array(z.enum(floatActions)),
-  /** The caller's post issues passes, but they registered it or are the member: another person does. */
+  /** True if the caller's post can issue passes, but another person must, because the caller registered the absence or is the member. */
   ownHand: z.boolean(),
-  /** What was advised at departure: a letter, a transfer, or the pass; and a (temporary) branch where several went together. */
+  /** The advice at departure: a letter, a transfer or a pass, and a (temporary) branch if several members went together. */
   advice: z.array(z.object({ ruleId: z.string(), sentence: Sentence })),
-  /** When contact is failing: what is still to be tried. */
+  /** If the member cannot be reached: the search methods not yet tried. */
   toTry: z.array(z.object({ kind: z.enum(lookingFor.map(({ kind }) => kind)), sentence: Sentence })),
   version: Version,
 })
 
-/** Home and host alike; a party to it reads it from its own organisation. */
+/** The same for home and host: each reads a registration through its own organisation. */
 export const floatingReaders = {
   ORG_DEPARTMENT: ['own', 'child'],
   COMMITTEE_ADMIN: ['own', 'child'],
@@ -144,24 +146,24 @@ export const listFloating = operation({
   id: 'floating.listFloating',
   method: 'GET',
   path: '/organisations/:organisationId/floating',
-  summary: { zh: '流动党员：流出和流入', en: 'Floating members, out and in' },
+  summary: { zh: '查询流出和流入的流动党员', en: 'List outbound or inbound floating members' },
   access: { may: 'read:floating', within: 'organisationId', expect: floatingReaders },
   params: idParams('organisationId'),
   query: PageQuery.extend({
-    /** `OUT` members of the organisations here who are away; `IN` guests who are here. */
+    /** `OUT`: own members who are away. `IN`: guests from elsewhere. */
     side: z.enum(['OUT', 'IN']).default('OUT'),
     state: z.enum(floatStates).optional(),
-    /** Only those a clock of this rule has run out for, or will within a month. */
+    /** A rule id. Selects registrations whose deadline under this rule has passed or is within a month. */
     clock: z.string().max(40).optional(),
     areaCode: z.string().max(12).optional(),
     q: text(40).default(''),
-    /** Closed ones too. */
+    /** Includes closed registrations. */
     all: z.enum(['true', 'false']).default('false'),
   }),
   returns: page(RegistrationRow).extend({
-    /** Registrations here that are open, in this state each. */
+    /** Number of open registrations by state. */
     counts: z.record(z.enum(floatStates), z.int()),
-    /** Open ones whose clock of this rule has run out. */
+    /** Number of overdue open registrations by rule. */
     late: z.record(z.string(), z.int()),
   }),
 })
@@ -170,7 +172,7 @@ export const getRegistration = operation({
   id: 'floating.getRegistration',
   method: 'GET',
   path: registrationPath,
-  summary: { zh: '一名流动党员的外出登记', en: 'One registration' },
+  summary: { zh: '查询流动党员的外出登记', en: "Get a floating member's registration" },
   access: { may: 'read:floating', within: 'organisationId', side: 'EITHER', expect: floatingReaders },
   params: registrationParams,
   returns: Registration,
@@ -181,7 +183,7 @@ export const putRegistration = operation({
   id: 'floating.putRegistration',
   method: 'PUT',
   path: registrationPath,
-  summary: { zh: '登记外出（支部办理）', en: 'Register a member out, by the branch' },
+  summary: { zh: '登记外出（支部办理）', en: "Register a member's absence, as the branch" },
   offline: true,
   access: { may: 'write:floating', within: 'organisationId', side: 'HOME', expect: floatingWriters },
   params: registrationParams,
@@ -190,15 +192,15 @@ export const putRegistration = operation({
   fails: ['NOT_FOUND', 'NOT_ON_ROSTER', 'ALREADY_OUT', 'STALE_VERSION', 'ID_TAKEN', 'DATES_DISAGREE'],
 })
 
-/** What a step carries beside its name. */
+/** A step's action and its details. */
 export const StepInput = z.strictObject({
   action: z.enum(floatActions),
   on: Day,
-  /** Which of these a step asks stands in rules/party-life/floatSteps.ts. ASSIGN: the branch and group. */
+  /** rules/party-life/floatSteps.ts defines which fields each step needs. ASSIGN takes the branch and group. */
   branchId: Id.nullable().default(null),
   groupId: Id.nullable().default(null),
   destination: Destination.nullable().default(null),
-  /** CONTACT: one of the ways of looking for somebody, or `TALK`. Date and kind only; no content. */
+  /** For CONTACT: a search method, or `TALK`. Only the date and kind are stored, no content. */
   how: z
     .enum([...lookingFor.map(({ kind }) => kind), 'TALK'])
     .nullable()
@@ -212,15 +214,15 @@ export const takeStep = operation({
   method: 'PUT',
   path: `${registrationPath}/steps/:stepId`,
   summary: {
-    zh: '办理一步：发证、编入支部、变更地点、联系、返回查验、转接、失联、办结',
-    en: 'Take a step: issue the pass, assign, move, contact, inspect, transfer, lose, close',
+    zh: '办理流动党员的发证、编入支部、返回查验等步骤',
+    en: 'Take a step in a registration, such as issuing the pass or closing it',
   },
   offline: true,
   access: {
     may: 'write:floating',
     within: 'organisationId',
     side: 'EITHER',
-    // Of steps that members do not take for themselves (`isAnothers` in rules/party-life/floatSteps.ts).
+    // Applies to steps that members cannot take for themselves (`isAnothers` in rules/party-life/floatSteps.ts).
     notSameAs: { zh: '本人或登记外出的人', en: 'The member, or whoever registered the absence,' },
     afterEnd: true,
     expect: floatingWriters,
@@ -241,12 +243,12 @@ export const takeStep = operation({
   ],
 })
 
-/** 报到 at the host: by the code of the pass, or by its number at a counter. */
+/** Registers a member's arrival (报到) at the host, by the pass's QR code or, at a counter, its number. */
 export const takeIn = operation({
   id: 'floating.takeIn',
   method: 'PUT',
   path: '/organisations/:organisationId/arrivals/:stepId',
-  summary: { zh: '办理报到（扫活动证或输入证号）', en: 'Take a floating member in, by code or number of the pass' },
+  summary: { zh: '办理报到（扫活动证或输入证号）', en: "Register a floating member's arrival by pass code or number" },
   access: { may: 'write:floating', within: 'organisationId', expect: floatingWriters },
   params: idParams('organisationId', 'stepId'),
   body: z.strictObject({ presented: z.string().trim().min(1).max(900), on: Day }),
@@ -254,13 +256,13 @@ export const takeIn = operation({
   fails: ['PASS_REFUSED', 'NOT_FOUND', 'WRONG_STATE', 'ID_TAKEN'],
 })
 
-/** The member's own: registration, pass and host, or what to do to get one. */
+/** The caller's registration with pass and host, or the data needed to register. */
 export const MyFloating = z.object({
   registration: Registration.nullable(),
   /** Home branch of the member. */
   homeId: Id.nullable(),
   homeName: z.string(),
-  /** People of the home branch who may keep contact. */
+  /** Members of the home branch who can be the contact person. */
   contacts: z.array(z.object({ memberId: Id, name: z.string() })),
 })
 
@@ -268,7 +270,7 @@ export const getMyFloating = operation({
   id: 'floating.getMyFloating',
   method: 'GET',
   path: '/me/floating',
-  summary: { zh: '我的外出登记和活动证', en: 'My registration and my pass' },
+  summary: { zh: '查询本人的外出登记和活动证', en: 'Get my registration and pass' },
   access: { self: true },
   returns: MyFloating,
 })
@@ -277,7 +279,7 @@ export const registerMyself = operation({
   id: 'floating.registerMyself',
   method: 'PUT',
   path: '/me/floating/:registrationId',
-  summary: { zh: '登记外出（本人）', en: 'Register myself out' },
+  summary: { zh: '登记外出（本人）', en: 'Register my own absence' },
   offline: true,
   access: { self: true },
   params: idParams('registrationId'),
@@ -286,12 +288,12 @@ export const registerMyself = operation({
   fails: ['NOT_FOUND', 'ALREADY_OUT', 'STALE_VERSION', 'ID_TAKEN', 'DATES_DISAGREE'],
 })
 
-/** REPORT_IN by the host's link or poster, MOVE, REPORT_BACK. */
+/** The member's own steps: REPORT_IN (through the host's link or poster), MOVE and REPORT_BACK. */
 export const takeMyStep = operation({
   id: 'floating.takeMyStep',
   method: 'PUT',
   path: '/me/floating/:registrationId/steps/:stepId',
-  summary: { zh: '本人办理：报到、变更地点、向支部汇报', en: 'Report in, move, report back, by the member' },
+  summary: { zh: '本人办理报到、变更地点或向支部汇报', en: 'Report my arrival, change my location or report to my branch' },
   offline: true,
   access: { self: true },
   params: idParams('registrationId', 'stepId'),
@@ -304,8 +306,8 @@ export const takeMyStep = operation({
 })
 
 /**
- * 轮到谁: what somebody away waits for. 发证 · 开证明信 · 换证 · 定联系人 · 没有报到 · 半年联系 · 该回来了 · 商量转接 · 编入支部 · 很久没来 · 答复异议.
- * 发证 and 换证 are up to the committee at home, the last three to the host, the others to the home branch.
+ * Pending tasks (轮到谁) for floating members, in this order: 发证, 开证明信, 换证, 定联系人, 没有报到, 半年联系, 该回来了, 商量转接,
+ * 编入支部, 很久没来, 答复异议. The home committee handles 发证 and 换证, the host the last three, and the home branch the rest.
  */
 export const floatTurns = [
   'ISSUE',
@@ -323,18 +325,18 @@ export const floatTurns = [
 
 export const FloatTurn = z.object({
   turn: z.enum(floatTurns),
-  /** Who waits for what, and the word on the button. */
+  /** `title` describes the task; `act` is the button label. */
   title: Sentence,
   act: Sentence,
   side: z.enum(['OUT', 'IN']),
-  /** All who wait; of many, only the first are named. */
+  /** Total number of waiting members. `people` may list only the first ones. */
   count: z.int(),
   people: z.array(
     z.object({
       registrationId: Id,
       memberId: Id,
       name: z.string(),
-      /** Where they belong or where they work, in words. */
+      /** The member's home organisation or place of work, as text. */
       about: z.string(),
     }),
   ),
@@ -344,18 +346,18 @@ export const listFloatTurns = operation({
   id: 'floating.listFloatTurns',
   method: 'GET',
   path: '/me/floating/turns',
-  summary: { zh: '流动党员的事中轮到我办的', en: 'What members who are away wait for from me' },
+  summary: { zh: '查询本人的流动党员待办', en: 'List my pending tasks for floating members' },
   access: { self: true },
   returns: z.object({ items: z.array(FloatTurn) }),
 })
 
-/** A flow between two areas; numbers below five are not shown, nor found by taking others away. */
+/** A flow of members between two areas. Counts below five are suppressed and cannot be derived by subtraction. */
 export const Flow = z.object({
   fromCode: z.string(),
   fromName: z.string(),
   toCode: z.string(),
   toName: z.string(),
-  /** Null where it is below five or kept back so that one below five cannot be worked out. */
+  /** Null if below five, or if suppressed so that another count below five cannot be derived. */
   members: z.int().nullable(),
 })
 
@@ -363,7 +365,7 @@ export const listFlows = operation({
   id: 'floating.listFlows',
   method: 'GET',
   path: '/organisations/:organisationId/flows',
-  summary: { zh: '流向：从哪些县流出、流入到哪里（少于 5 人不显示）', en: 'Flows from counties to places, none below five' },
+  summary: { zh: '查询流动党员流向（少于 5 人不显示）', en: 'List member flows between areas, hiding counts below five' },
   access: { may: 'read:floating', within: 'organisationId', expect: floatingReaders },
   params: idParams('organisationId'),
   query: z.strictObject({ side: z.enum(['OUT', 'IN']).default('OUT') }),

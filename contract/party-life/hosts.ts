@@ -1,11 +1,11 @@
-/** 报到地点: where members from elsewhere are welcome, and which gatherings they may come to. */
+/** Host locations (报到地点), where floating members report their arrival, and the gatherings open to them. */
 import { z } from 'zod'
 import { floatingWriters } from './floating.ts'
 import { gatheringWriters } from './meetings.ts'
 import { operation } from '../operation.ts'
 import { Id, idParams, line, Moment, text, Version } from '../schemas.ts'
 
-/** Where a floating member is welcome. */
+/** A location that receives floating members. */
 export const HostPlace = z.object({
   organisationId: Id,
   organisationName: z.string(),
@@ -17,9 +17,9 @@ export const HostPlace = z.object({
   languages: z.array(z.string()),
   route: z.string(),
   phone: z.string(),
-  /** Takes reports, through this organisation. */
+  /** True if this organisation registers arrivals. */
   takesIn: z.boolean(),
-  /** Gatherings open to guests, soon. */
+  /** Upcoming gatherings that are open to guests. */
   activities: z.array(z.object({ organisationId: Id, gatheringId: Id, title: z.string(), plannedStart: Moment, place: z.string() })),
   version: Version,
 })
@@ -28,7 +28,7 @@ export const listHosts = operation({
   id: 'floating.listHosts',
   method: 'GET',
   path: '/floating-hosts',
-  summary: { zh: '找组织：附近的党群服务中心和流动党员党组织', en: 'Find a host: service centres and organisations of floating members' },
+  summary: { zh: '查找党群服务中心和流动党员党组织', en: 'Find a host: service centres and organisations of floating members' },
   access: { self: true },
   query: z.strictObject({
     /** Without it, the whole province. */
@@ -48,7 +48,7 @@ export const HostPlaceInput = z.strictObject({
   route: text(200).default(''),
   phone: text(30).default(''),
   takesIn: z.boolean(),
-  /** As the writer last saw the place; 0 while there is none. */
+  /** The version last read; 0 for a new location. */
   version: Version.default(0),
 })
 
@@ -56,7 +56,7 @@ export const putHostPlace = operation({
   id: 'floating.putHostPlace',
   method: 'PUT',
   path: '/organisations/:organisationId/host-place',
-  summary: { zh: '公布报到地点：地址、开放时间、语言、怎么走', en: 'Publish where to report: address, hours, languages, way' },
+  summary: { zh: '公布报到地点的地址、开放时间、语言和路线', en: "Publish a host location's address, hours, languages and directions" },
   access: { may: 'write:floating', within: 'organisationId', expect: floatingWriters },
   params: idParams('organisationId'),
   body: HostPlaceInput,
@@ -68,7 +68,7 @@ export const getOpening = operation({
   id: 'floating.getOpening',
   method: 'GET',
   path: '/organisations/:organisationId/open-gatherings/:gatheringId',
-  summary: { zh: '这次活动是否向流动党员开放', en: 'Is this gathering open to floating members?' },
+  summary: { zh: '查询活动是否向流动党员开放', en: 'Check whether a gathering is open to floating members' },
   access: { may: 'write:gathering', within: 'organisationId', expect: gatheringWriters },
   params: idParams('organisationId', 'gatheringId'),
   returns: z.object({ open: z.boolean() }),
@@ -80,7 +80,7 @@ export const openToGuests = operation({
   id: 'floating.openToGuests',
   method: 'PUT',
   path: '/organisations/:organisationId/open-gatherings/:gatheringId',
-  summary: { zh: '把一次活动向流动党员开放', en: 'Open a gathering to floating members' },
+  summary: { zh: '设置活动是否向流动党员开放', en: 'Open a gathering to floating members' },
   access: { may: 'write:gathering', within: 'organisationId', expect: gatheringWriters },
   params: idParams('organisationId', 'gatheringId'),
   body: z.strictObject({ open: z.boolean() }),

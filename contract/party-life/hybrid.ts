@@ -1,4 +1,4 @@
-/** Taking part in a gathering by video: its room, and what the room proposes for the roll. */
+/** Attending a gathering by video: its video room, and the attendance that the room suggests for the roll-call. */
 import { z } from 'zod'
 import { gatheringPath, gatheringReaders } from './meetings.ts'
 import { operation } from '../operation.ts'
@@ -12,14 +12,14 @@ export const getVideo = operation({
   id: 'meetings.getVideo',
   method: 'GET',
   path: `${gatheringPath}/video`,
-  summary: { zh: '现在能不能视频参会，谁进过视频会议', en: 'Whether one can join by video now, and who was in the room' },
+  summary: { zh: '查询视频参会状态和参会记录', en: "Get a gathering's video status and participants" },
   access,
   params,
   returns: z.object({
-    /** Null until somebody has opened it. */
+    /** Null until the room is opened. */
     roomId: Id.nullable(),
     mayJoin: z.boolean(),
-    /** For those who call the roll, until the record is confirmed. A proposal: nobody is marked present by it. */
+    /** Visible to the officers who call the roll, until the record is confirmed. Only a suggestion: it marks no member as present. */
     wereThere: z.array(z.object({ memberId: Id, spans: z.array(Span) })),
   }),
   fails: ['NOT_FOUND'],
@@ -29,7 +29,7 @@ export const openVideo = operation({
   id: 'meetings.openVideo',
   method: 'PUT',
   path: `${gatheringPath}/video`,
-  summary: { zh: '打开这次会议的视频会议室', en: 'Open the video room of a gathering' },
+  summary: { zh: '开启会议的视频会议室', en: 'Open the video room of a gathering' },
   access,
   params,
   body: z.strictObject({}),

@@ -1,9 +1,12 @@
-/** What there is of gatherings, in words: kinds, states, reasons, ballots. */
+/** Enums and labels for gatherings: kinds, states, leave reasons and voting methods. */
 import { type GatheringKind, gatheringKinds, kindOf } from '#rules'
 import { vocabulary } from '../vocabulary.ts'
 
 export const segmentKinds = vocabulary(gatheringKinds)
-/** What is held where: a committee above branches has its theory study group (中心组), and leaves to its branches what is theirs. */
+/**
+ * Lists the gathering kinds of an organisation. A committee above branches holds theory study (中心组), but not the kinds reserved for
+ * branches.
+ */
 export const kindsHeldAt = ({ aboveBranches }: { aboveBranches: boolean }): readonly GatheringKind[] =>
   segmentKinds.filter((kind) => kindOf(kind)?.heldBy.includes(aboveBranches ? 'COMMITTEE' : 'BRANCH'))
 export const gatheringStates = vocabulary({
@@ -47,7 +50,7 @@ export const capacities = vocabulary({
   OBSERVER: { zh: '列席', en: 'Observer' },
   LEADER: { zh: '上级领导', en: 'Leader from above' },
 })
-/** Whose word it is that somebody was there. */
+/** The party that recorded a member's attendance. */
 export const rollMarkers = vocabulary({
   RECORDER: { zh: '记录人', en: 'Recorder' },
   SELF: { zh: '本人', en: 'Self' },
@@ -64,10 +67,13 @@ export const resolutionKinds = vocabulary({
   ELECTION: { zh: '选举', en: 'Election' },
   CADRE: { zh: '干部任免', en: 'Appointments of cadres' },
 })
-/** What is voted on: in a branch admissions, in a committee above branches appointments of cadres. */
+/**
+ * Lists the resolution kinds of an organisation. Only branches vote on admissions; only committees above branches vote on cadre
+ * appointments.
+ */
 export const resolutionKindsAt = ({ aboveBranches }: { aboveBranches: boolean }) =>
   resolutionKinds.filter((kind) => kind !== (aboveBranches ? 'ADMISSION' : 'CADRE'))
-/** 有效 · 无效 · and where no rule states how many must come: 计入 · 来的人少 · 没有人到会. */
+/** Verdict labels. With a quorum rule: 有效 or 无效. Without one: 计入, 来的人少 or 没有人到会. */
 export const verdictReadings = vocabulary({
   VALID: { zh: '有效', en: 'valid' },
   NOT_VALID: { zh: '人数不够', en: 'too few present' },

@@ -21,19 +21,19 @@ export * from './meetingLabels.ts'
 export const AttendanceRow = z.object({
   memberId: Id,
   name: z.string(),
-  /** Tells people of the same name on one roster apart: their group, or the year they were born in. */
+  /** Distinguishes people with the same name on one roster, by group or year of birth. */
   apart: Sentence.nullable(),
   capacity: z.enum(capacities),
   /** Counts in the denominator of a vote at this meeting. */
   hasVote: z.boolean(),
-  /** 应到. */
+  /** Expected to attend (应到). */
   expected: z.boolean(),
   state: z.enum(attendanceStates),
   leaveReason: z.enum(leaveReasons).nullable(),
-  /** Said before the gathering that they will come. Whether somebody has seen the notice is never known. */
+  /** True if the member confirmed in advance that they will attend. Reading the notice is never tracked. */
   coming: z.boolean(),
   confirmedBy: z.enum(rollMarkers).nullable(),
-  /** When the device says it happened. */
+  /** The time by the device's clock. */
   deviceAt: Moment.nullable(),
   /** When the platform received it. */
   confirmedAt: Moment.nullable(),
@@ -45,10 +45,10 @@ export const Speech = z.strictObject({
   gist: text(2000),
   /** The item of the agenda it belongs to. */
   itemId: Id.nullable().default(null),
-  /** Something to be decided, not only said. */
+  /** True if the speech proposes a decision. */
   proposal: z.boolean().default(false),
 })
-/** The papers of a secret ballot: given out, come back, of which void. */
+/** Ballot papers of a secret vote: issued, returned, and invalid among the returned. */
 export const BallotPapers = z.strictObject({
   given: z.int().min(0).max(100000),
   returned: z.int().min(0).max(100000),
@@ -76,7 +76,7 @@ export const Resolution = ResolutionInput.extend({
 })
 
 export const Segment = z.strictObject({ id: Id, kind: z.enum(segmentKinds) })
-/** Whether the segment is valid, in words: 应到 / 实到 / by how many short / article. */
+/** Whether a segment is valid. `sentence` gives the expected (应到) and present (实到) counts, any shortfall and the article. */
 export const SegmentVerdict = z.object({
   segmentId: Id,
   kind: z.enum(segmentKinds),
@@ -93,18 +93,18 @@ export const Amendment = z.object({
   id: Id,
   at: Moment,
   byName: z.string(),
-  /** `title`, or with whom or what it is about: `attendance:<member>`. */
+  /** The field, such as `title`, with its subject where needed, such as `attendance:<member>`. */
   field: z.string(),
   old: z.string(),
   new: z.string(),
   reason: z.string(),
-  /** The same as people read it. */
+  /** The amendment formatted for display. */
   words: z.object({ what: Sentence, old: Sentence, new: Sentence }),
 })
 
-/** 列席 and 双重组织生活: somebody invited who does not belong to the branch, or not to its members. */
+/** An invited person who is not a member of the branch: an observer (列席) or a superior's leader (双重组织生活). */
 export const Guest = z.strictObject({
-  /** Made for this invitation; stands for the person on the roster when there is no record of a member. */
+  /** Generated for this invitation. Identifies the guest on the roster if they have no member record. */
   id: Id,
   memberId: Id.nullable().default(null),
   name: line(60),
@@ -112,20 +112,20 @@ export const Guest = z.strictObject({
 })
 
 export const signers = ['HOST', 'RECORDER'] as const
-/** A person's own act, with its time: no picture, nothing drawn. */
+/** A signature is the signer's own confirmation with its time, not an image or drawing. */
 export const Signature = z.object({ as: z.enum(signers), name: z.string(), at: Moment })
 
-/** What a member on the way said to the gathering: spoken or written, stored with it. */
+/** A text or voice contribution from a travelling member, stored with the gathering. */
 export const Contribution = z.object({
   id: Id,
   memberId: Id,
   name: z.string(),
   text: z.string(),
   file: z.object({ fileId: Id, name: z.string(), mediaType: z.string() }).nullable(),
-  /** When the device says it was made, and when the platform received it. */
+  /** `deviceAt`: creation time by the device's clock. `receivedAt`: when the server received it. */
   deviceAt: Moment,
   receivedAt: Moment,
-  /** Does it count as present online? The recorder decides; null until then. */
+  /** Whether it counts as online attendance; null until the recorder decides. */
   counts: z.boolean().nullable(),
   decidedByName: z.string(),
 })
@@ -170,19 +170,22 @@ export const Gathering = GatheringRow.extend({
   signatures: z.array(Signature),
   lateReason: z.string(),
   cancelReason: z.string(),
-  /** When those who were told had expected it, and why it was put off; of the last time. */
+  /** The latest postponement: the previously announced start, and the reason. */
   putOff: z.object({ from: Moment, reason: z.string() }).nullable(),
   /** SHA-256 of the confirmed record, hex. */
   digest: z.string().nullable(),
-  /** It was changed in the database since it was confirmed or last corrected. */
+  /** True if the record was changed directly in the database after its confirmation or last amendment. */
   altered: z.boolean(),
   files: z.array(z.object({ fileId: Id, name: z.string(), mediaType: z.string() })),
   version: Version,
-  /** What the caller may do with it now (steps.ts). */
+  /** The steps that the caller may take now (steps.ts). */
   may: z.array(z.enum(gatheringStepNames)),
-  /** Whoever was to confirm it gave it back to be corrected; nobody confirms it until it is written again. */
+  /** True if a confirmer returned the record for correction. It cannot be confirmed until it is resubmitted. */
   givenBack: z.boolean(),
-  /** Whose turn it is to confirm: those of the branch who changed no part, or of its superior. Empty unless it waits for that. */
+  /**
+   * The people who can confirm the record: those in the branch who did not edit it, or officers of the superior. Empty unless it awaits
+   * confirmation.
+   */
   confirmers: z.array(z.object({ name: z.string(), role: Sentence, organisationName: z.string() })),
 })
 
@@ -200,7 +203,7 @@ export const GatheringInput = z.strictObject({
   version: Version.optional(),
 })
 
-/** Whom the contract lets read, write and attend gatherings; for whatever else these permissions open. */
+/** Expected access for reading, writing and attending gatherings. Exported for other operations that use the same permissions. */
 export const gatheringReaders = {
   ORG_DEPARTMENT: ['own', 'child'],
   COMMITTEE_ADMIN: ['own', 'child'],
@@ -210,7 +213,7 @@ export const gatheringReaders = {
   MEMBER: ['own'],
   GUEST: ['own'],
 } as const
-/** A group's leader stands at the group, and does there what concerns that group's meetings; a committee's administrator keeps those of the committee only. */
+/** A group leader's post is at the group and covers its meetings. A committee administrator manages only the committee's own meetings. */
 export const gatheringWriters = {
   COMMITTEE_ADMIN: ['own'],
   BRANCH_SECRETARY: ['own', 'child'],
@@ -225,7 +228,7 @@ export const listGatherings = operation({
   id: 'meetings.listGatherings',
   method: 'GET',
   path: '/organisations/:organisationId/gatherings',
-  summary: { zh: '党组织及其下级的会议和活动', en: 'Gatherings of an organisation and those below it' },
+  summary: { zh: '查询党组织及其下级的会议和活动', en: 'List the gatherings of an organisation and its subordinates' },
   access: { may: 'read:gathering', within: 'organisationId', expect: gatheringReaders },
   params: idParams('organisationId'),
   query: PageQuery.extend({
@@ -233,16 +236,16 @@ export const listGatherings = operation({
     reach: z.enum(['own', 'below']).default('below'),
     from: Day.optional(),
     until: Day.optional(),
-    /** Held in this month or on this day, whenever it was planned for. */
+    /** Held in this month or on this day, regardless of the planned date. */
     heldIn: z.union([Month, Day]).optional(),
     kind: z.enum(segmentKinds).optional(),
-    /** `BEGUN`: whatever has begun, whether it is on record yet or not · `ON_RECORD`: confirmed, and valid as the kind asked for. */
+    /** `BEGUN`: started, whether confirmed or not. `ON_RECORD`: confirmed, and valid for the requested kind. */
     state: z.enum([...gatheringStates, 'BEGUN', 'ON_RECORD']).optional(),
     q: text(40).default(''),
-    /** `soonest`: only the first ones, those that come first on top. */
+    /** `soonest` returns only the first page, earliest first. */
     order: z.enum(['newest', 'soonest']).default('newest'),
   }),
-  /** `may` without the steps that are about the caller's own attendance · `there`: people marked present so far. */
+  /** `may` excludes steps about the caller's own attendance. `there` counts the people marked present so far. */
   returns: page(GatheringRow.extend({ may: z.array(z.enum(gatheringStepNames)), there: z.int() })),
 })
 
@@ -250,19 +253,19 @@ export const getGathering = operation({
   id: 'meetings.getGathering',
   method: 'GET',
   path: gatheringPath,
-  summary: { zh: '一次会议或活动', en: 'One gathering' },
+  summary: { zh: '查询会议或活动详情', en: 'Get a gathering' },
   access: { may: 'read:gathering', within: 'organisationId', expect: gatheringReaders },
   params: gatheringParams,
   returns: Gathering,
   fails: ['NOT_FOUND'],
 })
 
-/** Access follows the record that holds the file. Answers with the bytes of the file. */
+/** Returns the file's bytes. Access is the same as for the record that it is attached to. */
 export const getGatheringFile = operation({
   id: 'meetings.getGatheringFile',
   method: 'GET',
   path: `${gatheringPath}/files/:fileId`,
-  summary: { zh: '会议记录的附件', en: 'A paper that belongs to the record' },
+  summary: { zh: '下载会议记录的附件', en: "Download an attachment of a gathering's record" },
   access: { may: 'read:gathering', within: 'organisationId', expect: gatheringReaders },
   params: idParams('organisationId', 'gatheringId', 'fileId'),
   returns: z.unknown(),
@@ -282,12 +285,12 @@ export const putGathering = operation({
   fails: ['NOT_FOUND', 'STALE_VERSION', 'WRONG_STATE', 'KIND_NOT_APPLICABLE', 'ID_TAKEN'],
 })
 
-/** Leading cadres of the organisations above, to be invited to take part (双重组织生活). */
+/** Lists leading cadres of superior organisations who can be invited (双重组织生活). */
 export const listLeaders = operation({
   id: 'meetings.listLeaders',
   method: 'GET',
   path: '/organisations/:organisationId/leaders',
-  summary: { zh: '可以邀请参加的上级领导', en: 'Leaders of the superiors who may be invited' },
+  summary: { zh: '查询可邀请的上级领导', en: "List the superiors' leaders who can be invited" },
   access: { may: 'write:gathering', within: 'organisationId', expect: gatheringWriters },
   params: idParams('organisationId'),
   returns: z.object({ items: z.array(z.object({ memberId: Id, name: z.string(), organisationName: z.string(), role: z.string() })) }),
@@ -297,7 +300,7 @@ export const notifyGathering = operation({
   id: 'meetings.notifyGathering',
   method: 'PUT',
   path: `${gatheringPath}/notice`,
-  summary: { zh: '发出会议通知', en: 'Notify the members' },
+  summary: { zh: '发出会议通知', en: 'Send the notice of a gathering' },
   offline: true,
   access: { may: 'write:gathering', within: 'organisationId', expect: gatheringWriters },
   params: gatheringParams,
@@ -309,7 +312,7 @@ export const startGathering = operation({
   id: 'meetings.startGathering',
   method: 'PUT',
   path: `${gatheringPath}/start`,
-  summary: { zh: '开始：按当天名册生成应到名单', en: 'Start: snapshot the roster of the day' },
+  summary: { zh: '开始会议并按当天名册生成应到名单', en: "Start a gathering and snapshot the day's roster" },
   offline: true,
   access: { may: 'write:gathering', within: 'organisationId', expect: gatheringWriters },
   params: gatheringParams,
@@ -318,12 +321,15 @@ export const startGathering = operation({
   fails: ['NOT_FOUND', 'WRONG_STATE'],
 })
 
-/** What was started by mistake goes back to its plan, while nobody has been marked as there or absent; answers to the notice stay. */
+/**
+ * Returns a gathering started by mistake to its planned state, provided that no member is marked present or absent. Replies to the notice
+ * are kept.
+ */
 export const takeBackStart = operation({
   id: 'meetings.takeBackStart',
   method: 'DELETE',
   path: `${gatheringPath}/start`,
-  summary: { zh: '还没有开始：收回“开始”', en: 'It has not begun: take the start back' },
+  summary: { zh: '撤回会议的开始操作', en: 'Undo the start of a gathering' },
   offline: true,
   access: { may: 'write:gathering', within: 'organisationId', expect: gatheringWriters },
   params: gatheringParams,
@@ -335,7 +341,7 @@ export const cancelGathering = operation({
   id: 'meetings.cancelGathering',
   method: 'PUT',
   path: `${gatheringPath}/cancellation`,
-  summary: { zh: '取消', en: 'Cancel' },
+  summary: { zh: '取消会议或活动', en: 'Cancel a gathering' },
   access: { may: 'write:gathering', within: 'organisationId', afterEnd: true, expect: gatheringWriters },
   params: gatheringParams,
   body: z.strictObject({ reason: line(200) }),
@@ -347,7 +353,7 @@ export const postponeGathering = operation({
   id: 'meetings.postponeGathering',
   method: 'PUT',
   path: `${gatheringPath}/postponement`,
-  summary: { zh: '延期', en: 'Postpone' },
+  summary: { zh: '延期会议或活动', en: 'Postpone a gathering' },
   access: { may: 'write:gathering', within: 'organisationId', expect: gatheringWriters },
   params: gatheringParams,
   body: z.strictObject({ reason: line(200), plannedStart: Moment, plannedEnd: Moment.nullable().default(null) }),
@@ -357,11 +363,16 @@ export const postponeGathering = operation({
 
 export const MyGathering = GatheringRow.extend({ my: AttendanceRow.nullable() })
 
-/** Does it count in what somebody was to come to? Whoever was exempted or takes part elsewhere was not asked; coming all the same counts. */
+/**
+ * Checks whether a gathering counts among those that a member had to attend. It does not if the member was exempt or takes part elsewhere,
+ * unless they attended anyway.
+ */
 export const isAsked = (my: Pick<z.output<typeof AttendanceRow>, 'expected' | 'state'> | null): boolean =>
   my?.expected === true && my.state !== 'EXCUSED_LONG_TERM'
 
-/** Taken part in at a host (流入地) that is known by its record only: it is outside the province, or one has left it. */
+/**
+ * A participation at a host (流入地) whose gatherings the member cannot read, because it is in another province or the member has left it.
+ */
 export const TakenPart = z.object({
   id: Id,
   title: z.string(),
@@ -375,7 +386,7 @@ export const listMyGatherings = operation({
   id: 'meetings.listMyGatherings',
   method: 'GET',
   path: '/me/gatherings',
-  summary: { zh: '我的会议和活动', en: 'My gatherings and my attendance' },
+  summary: { zh: '查询本人的会议和活动', en: 'List my gatherings with my attendance' },
   access: { self: true },
   query: z.strictObject({ month: Month.optional(), limit: z.coerce.number().int().min(1).max(200).default(60) }),
   returns: z.object({ items: z.array(MyGathering), elsewhere: z.array(TakenPart), present: z.int(), expected: z.int() }),

@@ -1,4 +1,7 @@
-/** 参加记录: taking part at the host, one row that member, home and host see alike; disputed and answered in sight of all three. */
+/**
+ * Participation records (参加记录) of floating members at a host. Member, home and host see the same row, including any dispute and its
+ * answer.
+ */
 import { z } from 'zod'
 import { Destination, floatingReaders, floatingWriters } from './floating.ts'
 import { segmentKinds } from './meetings.ts'
@@ -6,7 +9,7 @@ import { operation } from '../operation.ts'
 import { vocabulary } from '../vocabulary.ts'
 import { Day, Id, idParams, line, Moment, Month, Sentence } from '../schemas.ts'
 
-/** What becomes of a record that its member disputes. */
+/** Outcomes of a member's dispute: the record is upheld or corrected. */
 export const disputeOutcomes = ['STANDS', 'CORRECTED'] as const
 export const participationStates = vocabulary({
   PRESENT: { zh: '到会', en: 'Present' },
@@ -44,7 +47,7 @@ export const listParticipations = operation({
   id: 'floating.listParticipations',
   method: 'GET',
   path: '/organisations/:organisationId/participations',
-  summary: { zh: '流动党员参加活动的记录（流出地、流入地看到的是同一条）', en: 'Participations, the same rows for home and host' },
+  summary: { zh: '查询流动党员参加记录（流出地、流入地共用）', en: "List floating members' participation records, as home or host" },
   access: { may: 'read:floating', within: 'organisationId', expect: floatingReaders },
   params: idParams('organisationId'),
   query: z.strictObject({ memberId: Id.optional(), year: Year.optional(), disputed: z.enum(['true', 'false']).default('false') }),
@@ -55,7 +58,7 @@ export const answerDispute = operation({
   id: 'floating.answerDispute',
   method: 'PUT',
   path: '/organisations/:organisationId/participations/:participationId/answer',
-  summary: { zh: '答复党员对参加记录的异议（流入地）', en: 'Answer a dispute, by the host' },
+  summary: { zh: '答复党员对参加记录的异议（流入地）', en: 'Answer a dispute about a participation record, as the host' },
   access: {
     may: 'write:floating',
     within: 'organisationId',
@@ -74,7 +77,7 @@ export const answerDispute = operation({
   fails: ['NOT_FOUND', 'WRONG_STATE'],
 })
 
-/** A duty of the home branch, as this member stands to it. */
+/** A floating member's status for one duty of the home branch. */
 export const Credit = z.object({
   ruleId: z.string(),
   ruleName: z.string(),
@@ -88,7 +91,10 @@ export const Credit = z.object({
 
 export const Opinion = z.object({ year: z.int(), text: z.string(), hostName: z.string(), byName: z.string(), at: Moment })
 
-/** 流动党员年度台账: where they took part, how each duty stands, the same for member, home and host; what was reported home is not for the host. */
+/**
+ * A floating member's yearly ledger (流动党员年度台账): participations and the status of each duty. Member, home and host see the same
+ * data, except that the host cannot see reports to the home branch.
+ */
 export const YearLedger = z.object({
   year: z.int(),
   memberId: Id,
@@ -97,13 +103,13 @@ export const YearLedger = z.object({
   hostName: z.string(),
   participations: z.array(Participation),
   credits: z.array(Credit),
-  /** 民主评议 opinion of the host, once a year. */
+  /** The host's yearly opinion for the democratic review (民主评议). */
   opinion: Opinion.nullable(),
   /** Reports back to the home branch in that year. */
   reports: z.array(z.object({ on: Day, text: z.string() })),
-  /** The yearly report with what is on record filled in, to go on writing from. */
+  /** A draft of the yearly report, prefilled from the records. */
   draft: z.string(),
-  /** Where dues are paid: at home. */
+  /** A reminder that dues are paid to the home branch. */
   dues: Sentence,
 })
 
@@ -111,7 +117,7 @@ export const getMyLedger = operation({
   id: 'floating.getMyLedger',
   method: 'GET',
   path: '/me/floating-years/:year',
-  summary: { zh: '我的流动党员年度台账', en: 'My year as a floating member' },
+  summary: { zh: '查询本人的流动党员年度台账', en: 'Get my yearly ledger as a floating member' },
   access: { self: true },
   params: z.strictObject({ year: Year }),
   returns: YearLedger,
@@ -122,7 +128,7 @@ export const getLedger = operation({
   id: 'floating.getLedger',
   method: 'GET',
   path: '/organisations/:organisationId/floating/:registrationId/years/:year',
-  summary: { zh: '一名流动党员的年度台账', en: "A floating member's year" },
+  summary: { zh: '查询流动党员的年度台账', en: "Get a floating member's yearly ledger" },
   access: { may: 'read:floating', within: 'organisationId', side: 'EITHER', expect: floatingReaders },
   params: z.strictObject({ organisationId: Id, registrationId: Id, year: Year }),
   returns: YearLedger,
@@ -133,7 +139,7 @@ export const putOpinion = operation({
   id: 'floating.putOpinion',
   method: 'PUT',
   path: '/organisations/:organisationId/floating/:registrationId/years/:year/opinion',
-  summary: { zh: '流入地向流出地通报民主评议意见（每年一次）', en: "The host's opinion for the yearly review at home" },
+  summary: { zh: '流入地向流出地通报民主评议意见（每年一次）', en: "Submit the host's opinion for the home branch's yearly review" },
   access: {
     may: 'write:floating',
     within: 'organisationId',
@@ -161,7 +167,7 @@ export const disputeParticipation = operation({
   fails: ['NOT_FOUND', 'WRONG_STATE'],
 })
 
-/** Home and host together, one month of a floating member. */
+/** One gathering in a floating member's month, at home or at a host. */
 export const MonthItem = z.object({
   side: z.enum(['HOME', 'HOST', 'OPEN']),
   organisationId: Id,
@@ -174,9 +180,9 @@ export const MonthItem = z.object({
   place: z.string(),
   mode: z.enum(['ONSITE', 'HYBRID', 'ONLINE']),
   state: z.string(),
-  /** The caller's own line on its roster; null where they are not on it. */
+  /** The caller's attendance state; null if they are not on the roster. */
   my: z.string().nullable(),
-  /** Two at the same time: which of them, and why. */
+  /** Set if another gathering is at the same time: which one to attend (`rather`), and why. */
   overlap: z.object({ gatheringId: Id, rather: z.enum(['HOME', 'HOST']), ruleId: z.string(), sentence: Sentence }).nullable(),
 })
 
@@ -184,18 +190,18 @@ export const getMyMonth = operation({
   id: 'floating.getMyMonth',
   method: 'GET',
   path: '/me/floating-months/:month',
-  summary: { zh: '我的一个月：家乡和流入地的活动合在一起', en: 'My month, home and host together' },
+  summary: { zh: '按月查询本人在流出地和流入地的活动', en: 'List my home and host gatherings in a month' },
   access: { self: true },
   params: z.strictObject({ month: Month }),
   returns: z.object({ items: z.array(MonthItem), credits: z.array(Credit) }),
 })
 
-/** For the weeks in which members come home: who, and what could be done then. */
+/** Lists the members who return in the homecoming season, and suggests gatherings for those weeks. */
 export const getHomecoming = operation({
   id: 'floating.getHomecoming',
   method: 'GET',
   path: '/organisations/:organisationId/homecoming',
-  summary: { zh: '集中返乡：哪些人、可以安排什么', en: 'The homecoming season: who, and what to plan' },
+  summary: { zh: '查询集中返乡人员和活动建议', en: "Get the homecoming season's members and suggested gatherings" },
   access: { may: 'read:floating', within: 'organisationId', expect: floatingReaders },
   params: idParams('organisationId'),
   returns: z.object({

@@ -9,7 +9,7 @@ import { County, Day, Id, idParams, line, Moment, page, PageQuery, Sentence, tex
 export const copyKinds = ['PHONE', 'PAPER'] as const
 const registrationParams = idParams('organisationId', 'registrationId')
 
-/** One signed copy of a pass. Its bytes hold a masked name and the branch's name and nothing else about a person. */
+/** One signed copy of a pass. Its only personal data is the masked name and the branch's name. */
 export const PassCopy = z.object({
   id: Id,
   passId: Id,
@@ -21,12 +21,12 @@ export const PassCopy = z.object({
   validUntil: Day,
 })
 
-/** Binds the pass to this phone by a key that never leaves it; the copy on the phone before ends. */
+/** Binds the pass to this phone with a key that never leaves it, and revokes the copy on the previous phone. */
 export const bindPass = operation({
   id: 'floating.bindPass',
   method: 'PUT',
   path: '/me/pass-copies/:copyId',
-  summary: { zh: '把活动证装进本机', en: 'Put my pass on this phone' },
+  summary: { zh: '将活动证绑定到本机', en: 'Bind my pass to this phone' },
   access: { self: true },
   params: idParams('copyId'),
   body: EcKey,
@@ -34,37 +34,37 @@ export const bindPass = operation({
   fails: ['NOT_FOUND', 'WRONG_STATE', 'ID_TAKEN', 'KEY_MALFORMED'],
 })
 
-/** The issuers' keys and what was revoked, signed: what a verifier keeps. Answers with the bytes (docs/pass). */
+/** Returns the binary trust bundle that verifiers store: the signed issuer keys and revocation lists (docs/pass). */
 export const getPassTrust = operation({
   id: 'floating.getPassTrust',
   method: 'GET',
   path: '/pass/trust',
   root: true,
-  summary: { zh: '核验活动证要用的名单：发证机关公钥和吊销名单', en: 'What a verifier keeps: issuers and what was revoked' },
+  summary: { zh: '下载活动证核验用的发证公钥和吊销名单', en: 'Download the issuer keys and revocation lists for verifying passes' },
   access: { public: true },
   returns: z.unknown(),
 })
 
-/** The status list of a county as JWT, for verifiers of the SD-JWT VC twin (IETF Token Status List). Answers with the text. */
+/** Returns a county's IETF Token Status List as JWT text, for verifiers of the SD-JWT VC form of a pass. */
 export const getPassStatuses = operation({
   id: 'floating.getPassStatuses',
   method: 'GET',
   path: '/pass/statuses/:county/:list',
   root: true,
-  summary: { zh: '一个县的吊销名单（JWT，供其他软件）', en: "A county's status list as JWT, for other software" },
+  summary: { zh: '获取县级活动证吊销名单（JWT，供第三方软件）', en: "Get a county's pass status list (JWT, for third-party software)" },
   access: { public: true },
   params: z.strictObject({ county: County, list: z.coerce.number().int().min(0).max(9999) }),
   returns: z.unknown(),
   fails: ['NOT_FOUND'],
 })
 
-/** Keys of issuers as JWT VC issuer metadata (SD-JWT VC §5): one issuer for the platform, every certified key that was not withdrawn. */
+/** Returns JWT VC issuer metadata (SD-JWT VC §5). The platform is the single issuer, with every certified key that is not withdrawn. */
 export const getPassIssuer = operation({
   id: 'floating.getPassIssuer',
   method: 'GET',
   path: '/.well-known/jwt-vc-issuer',
   root: true,
-  summary: { zh: '发证密钥公钥（供其他软件核验 SD-JWT VC）', en: 'Public keys of issuers, for verifiers of SD-JWT VC' },
+  summary: { zh: '获取发证公钥（供第三方软件核验 SD-JWT VC）', en: "Get the issuers' public keys for SD-JWT VC verifiers" },
   access: { public: true },
   returns: z.object({
     issuer: z.string(),
@@ -74,45 +74,48 @@ export const getPassIssuer = operation({
   }),
 })
 
-/** 信任名单: a key whose signature counts, for what and for how long. */
+/** An entry of the trust list (信任名单): a key with its purpose and validity period. */
 export const TrustedKey = z.object({
-  /** `ISSUER` signs passes of a committee · `ROOT` certifies those of this province · `PARTNER` another province's root. */
+  /** `ISSUER` signs a committee's passes. `ROOT` certifies this province's issuer keys. `PARTNER` is another province's root key. */
   purpose: z.enum(['ISSUER', 'ROOT', 'PARTNER']),
   kid: z.string(),
   organisationId: Id.nullable(),
-  /** Whose it is. */
+  /** The key's owner. */
   name: z.string(),
   areaCode: z.string(),
   validFrom: Day,
   validUntil: Day.nullable(),
-  /** What it signed from this moment on is refused. */
+  /** Signatures dated from this time on are rejected. */
   withdrawnAt: Moment.nullable(),
   withdrawnByName: z.string(),
   reason: z.string(),
-  /** Good passes it has signed. */
+  /** Number of valid passes that the key has signed. */
   passes: z.int(),
 })
 
 const Trusted = z.object({ items: z.array(TrustedKey) })
 const certifiers = { ORG_DEPARTMENT: ['own', 'child'] } as const
 
-/** At the province its own roots and its partners too. */
+/** At province level, the list also contains the root and partner keys. */
 export const listTrustedKeys = operation({
   id: 'floating.listTrustedKeys',
   method: 'GET',
   path: '/organisations/:organisationId/trusted-keys',
-  summary: { zh: '信任名单：发证密钥，省级还有根密钥和互认的省份', en: 'Keys that are trusted: of issuers, and of provinces' },
+  summary: { zh: '查询信任名单（省级含根密钥和互认省份）', en: 'List the trusted keys of issuers and provinces' },
   access: { may: 'read:floating', within: 'organisationId', expect: floatingReaders },
   params: idParams('organisationId'),
   returns: Trusted,
 })
 
-/** Another province whose signature counts: its passes are good here, and what its hosts recorded is taken in. Put again, only its name changes. */
+/**
+ * Trusts another province's root key, so that its passes are valid here and its hosts' records can be imported. A repeated call changes
+ * only the name.
+ */
 export const putPartner = operation({
   id: 'floating.putPartner',
   method: 'PUT',
   path: '/organisations/:organisationId/partners/:kid',
-  summary: { zh: '登记互认的省份（根公钥）', en: 'Register a province whose signature counts' },
+  summary: { zh: '登记互认的省份（根公钥）', en: "Register a partner province's root key" },
   access: { may: 'certify:issuer', within: 'organisationId', fresh: true, expect: certifiers },
   params: z.strictObject({ organisationId: Id, kid: z.string().max(64) }),
   body: z.strictObject({
@@ -125,12 +128,12 @@ export const putPartner = operation({
   fails: ['KIND_NOT_APPLICABLE', 'ID_TAKEN', 'KEY_MALFORMED'],
 })
 
-/** A new key signs from now on; what the one before signed stays good until it ends. */
+/** Starts signing with a new key. Passes signed with the previous key stay valid until they expire. */
 export const rotateIssuerKey = operation({
   id: 'floating.rotateIssuerKey',
   method: 'PUT',
   path: '/organisations/:organisationId/issuer-keys/:keyId',
-  summary: { zh: '启用或轮换发证密钥（省级认证）', en: 'Open or rotate the key that signs passes' },
+  summary: { zh: '启用或轮换发证密钥（省级认证）', en: 'Create or rotate the key that signs passes' },
   access: { may: 'certify:issuer', within: 'organisationId', fresh: true, expect: certifiers },
   params: idParams('organisationId', 'keyId'),
   returns: Trusted,
@@ -138,15 +141,15 @@ export const rotateIssuerKey = operation({
 })
 
 /**
- * What a key signed from a moment on is refused, and nobody else's is touched. For a key that got out that moment is the beginning of its time, since a
- * thief writes any date, and a committee's passes are issued anew; for a committee or an agreement that ends it is the day it ends. Said again, the
- * moment only moves earlier.
+ * Rejects everything that the key signed from `since` on. Other keys are unaffected. For a leaked key, use the start of its validity,
+ * because an attacker can backdate; the committee's passes are then reissued. When a committee or agreement ends, use its end date. A
+ * repeated call can only move `since` earlier.
  */
 export const withdrawKey = operation({
   id: 'floating.withdrawKey',
   method: 'POST',
   path: '/organisations/:organisationId/key-withdrawals',
-  summary: { zh: '停用一把密钥：发证机关的、本省的或互认省份的', en: 'Withdraw a key: of an issuer, of this province or of a partner' },
+  summary: { zh: '停用发证机关、本省或互认省份的密钥', en: 'Withdraw an issuer, root or partner key' },
   access: { may: 'certify:issuer', within: 'organisationId', fresh: true, afterEnd: true, expect: certifiers },
   params: idParams('organisationId'),
   body: z.strictObject({ purpose: TrustedKey.shape.purpose.default('ISSUER'), kid: z.string().max(64), since: Moment, reason: line(200) }),
@@ -154,20 +157,23 @@ export const withdrawKey = operation({
   fails: ['NOT_FOUND', 'DATES_DISAGREE', 'WRONG_STATE'],
 })
 
-/** What was shown at the door and what was decided there. Nobody is turned away by a machine: the host may admit and note. */
+/**
+ * An entry check at a gathering: the pass shown and the decision. The software never denies entry; the host may admit the person with a
+ * note.
+ */
 export const DoorCheck = z.object({
   id: Id,
   at: Moment,
   receivedAt: Moment,
   outcome: z.string(),
   sentence: Sentence,
-  /** Masked, as the pass says it; without one as the person did. */
+  /** The masked name from the pass, or the name that the person gave if there is no pass. */
   name: z.string(),
   branch: z.string(),
   admitted: z.boolean(),
   note: z.string(),
   byName: z.string(),
-  /** The same pass was shown at another place at nearly the same time; for a talk, not an accusation. */
+  /** True if the same pass was shown elsewhere at nearly the same time. A reason to ask, not proof of misuse. */
   elsewhere: z.boolean(),
 })
 
@@ -175,7 +181,7 @@ export const putDoorCheck = operation({
   id: 'floating.putDoorCheck',
   method: 'PUT',
   path: '/organisations/:organisationId/gatherings/:gatheringId/door-checks/:checkId',
-  summary: { zh: '门口核验活动证，放行的记为参加', en: 'Check a pass at the door; whoever is admitted takes part' },
+  summary: { zh: '门口核验活动证并登记参加', en: 'Check a pass at the entrance and record participation if admitted' },
   offline: true,
   access: { may: 'write:gathering', within: 'organisationId', expect: gatheringWriters },
   params: idParams('organisationId', 'gatheringId', 'checkId'),
@@ -184,7 +190,7 @@ export const putDoorCheck = operation({
     presented: z.string().min(1).max(1200),
     deviceAt: Moment,
     admitted: z.boolean(),
-    /** As the person said it, where no pass says it. */
+    /** The name that the person gave, if no pass supplies it. */
     name: text(60).default(''),
     note: text(200).default(''),
   }),
@@ -196,31 +202,31 @@ export const listDoorChecks = operation({
   id: 'floating.listDoorChecks',
   method: 'GET',
   path: '/organisations/:organisationId/door-checks',
-  summary: { zh: '门口核验记录', en: 'Checks at the door' },
+  summary: { zh: '查询门口核验记录', en: 'List entry checks' },
   access: { may: 'read:floating', within: 'organisationId', expect: floatingReaders },
   params: idParams('organisationId'),
   query: PageQuery.extend({ gatheringId: Id.optional() }),
   returns: page(DoorCheck),
 })
 
-/** For hosts outside the province: what they need to know of a guest, signed. */
+/** Returns a signed file with the data that a host in another province needs about a guest. */
 export const getExchangeFile = operation({
   id: 'floating.getExchangeFile',
   method: 'GET',
   path: '/organisations/:organisationId/floating/:registrationId/exchange-file',
-  summary: { zh: '给省外流入地的介绍文件（签名）', en: 'The signed file for a host outside the province' },
+  summary: { zh: '下载发往省外流入地的介绍文件（带签名）', en: 'Download the signed introduction file for a host in another province' },
   access: { may: 'write:floating', within: 'organisationId', side: 'HOME', expect: floatingWriters },
   params: registrationParams,
   returns: z.unknown(),
   fails: ['NOT_FOUND', 'WRONG_STATE'],
 })
 
-/** What a host outside the province recorded, signed by it; the same file twice counts once. */
+/** Imports participation records signed by a host in another province. Importing the same file again has no effect. */
 export const importExchange = operation({
   id: 'floating.importExchange',
   method: 'POST',
   path: '/organisations/:organisationId/exchange-files',
-  summary: { zh: '导入省外的参加记录', en: 'Import what a host outside the province recorded' },
+  summary: { zh: '导入省外的参加记录', en: 'Import participation records from another province' },
   access: { may: 'write:floating', within: 'organisationId', expect: floatingWriters },
   params: idParams('organisationId'),
   body: z.strictObject({ file: z.string().min(1).max(900_000) }),

@@ -16,20 +16,20 @@ export const marketWishes = vocabulary({
 
 /** How the town counts its market days 街天. */
 export const Market = z.discriminatedUnion('by', [
-  /** 农历每旬逢几: the last digit of the day, 0 for the tenth. */
+  /** By lunar date (农历每旬逢几): the last digit of the day, 0 for the tenth. */
   z.strictObject({ by: z.literal('LUNAR_TEN'), ends: z.array(z.int().min(0).max(9)).min(1).max(10) }),
-  /** 公历每旬逢几. */
+  /** By the last digit of the Gregorian date (公历每旬逢几). */
   z.strictObject({ by: z.literal('SOLAR_TEN'), ends: z.array(z.int().min(0).max(9)).min(1).max(10) }),
-  /** 属什么日: 0 子 (rat) … 11 亥 (pig). */
+  /** By the day's earthly branch (属什么日): 0 子 (rat) … 11 亥 (pig). */
   z.strictObject({ by: z.literal('BRANCH'), branches: z.array(z.int().min(0).max(11)).min(1).max(12) }),
-  /** 几天一街, counted from a market day. */
+  /** Every `days` days (几天一街), counted from the market day `from`. */
   z.strictObject({ by: z.literal('EVERY'), days: z.int().min(2).max(60), from: Day }),
 ])
 
 /** Which day of each month. */
 export const SeriesDay = z.discriminatedUnion('by', [
   z.strictObject({ by: z.literal('DATE'), day: z.int().min(1).max(31) }),
-  /** The first … fourth, or with -1 the last; 1 Monday … 7 Sunday. */
+  /** `nth`: 1 to 4, or -1 for the last. `weekday`: 1 Monday … 7 Sunday. */
   z.strictObject({ by: z.literal('WEEKDAY'), nth: z.union([z.int().min(1).max(4), z.literal(-1)]), weekday: z.int().min(1).max(7) }),
   z.strictObject({ by: z.literal('LUNAR'), day: z.int().min(1).max(30) }),
   z.strictObject({ by: z.literal('MARKET'), nth: z.int().min(1).max(3) }),
@@ -47,7 +47,7 @@ export const SeriesInput = z.strictObject({
   mode: z.enum(gatheringModes),
   place: text(120).default(''),
   from: Day,
-  /** The last day; null: it goes on. A series is ended, never deleted. */
+  /** The last day; null if open-ended. A series is ended, never deleted. */
   until: Day.nullable().default(null),
   version: Version.optional(),
 })
@@ -58,9 +58,9 @@ export const KitInput = z.strictObject({
   month: Month,
   title: line(80),
   agenda: z.array(AgendaItem).max(20).default([]),
-  /** Read before or during the theme day, also aloud. */
+  /** Text to read, or read aloud, before or during the theme day. */
   reading: text(20000).default(''),
-  /** What the branch is asked to do. */
+  /** The branch's assignment. */
   task: text(2000).default(''),
   /** Audio, pictures and booklets, uploaded before. */
   fileIds: z.array(Id).max(10).default([]),
@@ -92,13 +92,13 @@ export const getPlanBasis = operation({
   method: 'GET',
   path: '/organisations/:organisationId/plan-basis',
   summary: {
-    zh: '安排一年的依据：固定党日、街天、上级的主题党日包',
-    en: 'What a year is planned by: fixed days, market days, kits from above',
+    zh: '查询固定党日、街天和上级的主题党日包',
+    en: 'Get the planning inputs: recurring gatherings, market days and kits',
   },
   access: { may: 'read:plan', within: 'organisationId', expect: readers },
   params: idParams('organisationId'),
   query: z.strictObject({
-    /** Kits of these months; the current one and the next two unless told. */
+    /** The months for which kits are returned. Default: this month and the next two. */
     from: Month.optional(),
     until: Month.optional(),
   }),
@@ -107,11 +107,11 @@ export const getPlanBasis = operation({
     county: z.string(),
     market: Market.nullable(),
     marketWish: z.enum(marketWishes),
-    /** Of the market days; 0 while none were set. */
+    /** Version of the market-day settings; 0 if none were saved. */
     version: Version,
     series: z.array(Series),
     groups: z.array(z.object({ id: Id, name: z.string() })),
-    /** Not withdrawn, from this organisation and those above; the nearest first. */
+    /** Active kits of this organisation and its superiors, nearest first. */
     kits: z.array(Kit),
   }),
   fails: ['NOT_FOUND'],
@@ -121,7 +121,7 @@ export const putMarketDays = operation({
   id: 'plans.putMarketDays',
   method: 'PUT',
   path: '/organisations/:organisationId/market-days',
-  summary: { zh: '所在乡镇的街天', en: 'Market days of the town' },
+  summary: { zh: '设置所在乡镇的街天', en: "Set the town's market days" },
   access: { may: 'write:plan', within: 'organisationId', expect: writers },
   params: idParams('organisationId'),
   body: z.strictObject({ market: Market.nullable(), marketWish: z.enum(marketWishes), version: Version }),
@@ -133,7 +133,7 @@ export const putSeries = operation({
   id: 'plans.putSeries',
   method: 'PUT',
   path: '/organisations/:organisationId/series/:seriesId',
-  summary: { zh: '固定党日等定期活动', en: 'Gatherings on a fixed day' },
+  summary: { zh: '设置固定党日等定期活动', en: 'Create or update a recurring gathering' },
   access: { may: 'write:plan', within: 'organisationId', expect: writers },
   params: idParams('organisationId', 'seriesId'),
   body: SeriesInput,
@@ -147,7 +147,7 @@ export const listKits = operation({
   id: 'plans.listKits',
   method: 'GET',
   path: '/organisations/:organisationId/kits',
-  summary: { zh: '本级发布的主题党日包', en: 'Theme-day kits this organisation publishes' },
+  summary: { zh: '查询本级发布的主题党日包', en: "List an organisation's published theme-day kits" },
   access: { may: 'read:plan', within: 'organisationId', expect: readers },
   params: idParams('organisationId'),
   query: PageQuery,
@@ -158,7 +158,7 @@ export const putKit = operation({
   id: 'plans.putKit',
   method: 'PUT',
   path: '/organisations/:organisationId/kits/:kitId',
-  summary: { zh: '向下级发布某月的主题党日包', en: 'Publish a theme-day kit for a month to everything below' },
+  summary: { zh: '向下级发布某月的主题党日包', en: "Publish a month's theme-day kit to all subordinates" },
   access: { may: 'publish:kit', within: 'organisationId', expect: publishers },
   params: kitParams,
   body: KitInput,
@@ -178,12 +178,12 @@ export const withdrawKit = operation({
   fails: ['NOT_FOUND', 'STALE_VERSION'],
 })
 
-/** A file of a kit of this organisation or of one above it. Answers with the bytes of the file. */
+/** Returns the bytes of a file in a kit of this organisation or a superior. */
 export const getKitFile = operation({
   id: 'plans.getKitFile',
   method: 'GET',
   path: '/organisations/:organisationId/kits/:kitId/files/:kitFileId',
-  summary: { zh: '主题党日包里的文件', en: 'A file of a kit' },
+  summary: { zh: '下载主题党日包的文件', en: 'Download a file of a kit' },
   access: { may: 'read:plan', within: 'organisationId', expect: readers },
   params: idParams('organisationId', 'kitId', 'kitFileId'),
   returns: z.unknown(),

@@ -6,7 +6,10 @@ import { Id, idParams, line, Moment, Sentence, text, Version } from '../schemas.
 
 const gatheringParams = idParams('organisationId', 'gatheringId')
 const secretaries = { COMMITTEE_ADMIN: ['own'], BRANCH_SECRETARY: ['own', 'child'] } as const
-/** Often the secretary alone holds a post: then the others of the branch committee confirm, and where all had a hand in it, the superior. */
+/**
+ * Often only the secretary holds a post, so other members of the branch committee can confirm. If all of them edited the record, the
+ * superior confirms.
+ */
 const confirmers = {
   COMMITTEE_ADMIN: ['own', 'child'],
   BRANCH_SECRETARY: ['own', 'child'],
@@ -26,7 +29,7 @@ export const RecordInput = z.strictObject({
   fileIds: z.array(Id).max(20).default([]),
   /** Needed when the record is written later than the rule allows (补录). */
   lateReason: text(200).default(''),
-  /** The recorder signs what is sent with it. */
+  /** True to sign the submitted record as its recorder. */
   sign: z.boolean().default(false),
   version: Version,
 })
@@ -35,7 +38,7 @@ export const putRecord = operation({
   id: 'meetings.putRecord',
   method: 'PUT',
   path: `${gatheringPath}/record`,
-  summary: { zh: '会议记录：议程、发言要点、决议', en: 'Minutes: agenda, gists, resolutions' },
+  summary: { zh: '提交会议记录（议程、发言要点、决议）', en: "Save a gathering's record: agenda, speeches and resolutions" },
   offline: true,
   access: { may: 'write:gathering', within: 'organisationId', afterEnd: true, expect: gatheringWriters },
   params: gatheringParams,
@@ -44,12 +47,12 @@ export const putRecord = operation({
   fails: ['NOT_FOUND', 'STALE_VERSION', 'WRONG_STATE', 'NOT_ON_ROSTER', 'TIMES_IMPOSSIBLE', 'LATE_REASON_NEEDED', 'VOTES_DO_NOT_ADD_UP'],
 })
 
-/** The host signs the record as it stands. Written again, it has to be signed again. */
+/** The host signs the current record. Any later edit needs a new signature. */
 export const signRecord = operation({
   id: 'meetings.signRecord',
   method: 'PUT',
   path: `${gatheringPath}/signature`,
-  summary: { zh: '主持人签名确认记录', en: 'The host signs the record' },
+  summary: { zh: '主持人签名确认记录', en: "Sign a gathering's record as its host" },
   offline: true,
   access: { may: 'attend:gathering', within: 'organisationId', afterEnd: true, expect: gatheringAttenders },
   params: gatheringParams,
@@ -64,12 +67,14 @@ export const Advice = z.object({
   ruleId: z.string(),
 })
 
-/** Before signing and before confirming: what is worth a second look. Advice only; made anew each time, kept nowhere, seen by nobody above. */
+/**
+ * Lists points to review before signing or confirming. Advisory only: computed on each call, never stored, and not visible to superiors.
+ */
 export const checkRecord = operation({
   id: 'meetings.checkRecord',
   method: 'GET',
   path: `${gatheringPath}/record-check`,
-  summary: { zh: '签名和确认前的记录检查（只给本支部看，不留存）', en: 'Record check before signing and confirming, for the branch only' },
+  summary: { zh: '签名和确认前检查记录（仅本支部可见，不留存）', en: 'Check a record before signing or confirming (branch only)' },
   access: {
     may: 'check:gathering',
     within: 'organisationId',
@@ -97,7 +102,7 @@ export const confirmGathering = operation({
   id: 'meetings.confirmGathering',
   method: 'PUT',
   path: `${gatheringPath}/confirmation`,
-  summary: { zh: '确认会议记录（没有改过记录的人）', en: 'Confirm the record, by someone who changed no part of it' },
+  summary: { zh: '确认会议记录（限未参与修改的人员）', en: 'Confirm a record that I did not edit' },
   access: confirming,
   params: gatheringParams,
   body: z.strictObject({ version: Version }),
@@ -105,12 +110,12 @@ export const confirmGathering = operation({
   fails: ['NOT_FOUND', 'STALE_VERSION', 'WRONG_STATE', 'RECORD_INCOMPLETE'],
 })
 
-/** Instead of confirming: whoever wrote it is told what is wrong, and writes it again. */
+/** Rejects the record instead of confirming it. Its author is notified of the reason and resubmits it. */
 export const giveRecordBack = operation({
   id: 'meetings.giveRecordBack',
   method: 'PUT',
   path: `${gatheringPath}/record-back`,
-  summary: { zh: '退回会议记录，说明哪里不对', en: 'Give the record back, saying what is wrong' },
+  summary: { zh: '退回会议记录并说明原因', en: 'Return a record for correction, with a reason' },
   access: confirming,
   params: gatheringParams,
   body: z.strictObject({ reason: line(200), version: Version }),
@@ -122,14 +127,14 @@ export const archiveGathering = operation({
   id: 'meetings.archiveGathering',
   method: 'PUT',
   path: `${gatheringPath}/archive`,
-  summary: { zh: '归档', en: 'Archive' },
+  summary: { zh: '归档会议记录', en: "Archive a gathering's record" },
   access: { may: 'archive:gathering', within: 'organisationId', afterEnd: true, expect: secretaries },
   params: gatheringParams,
   returns: Gathering,
   fails: ['NOT_FOUND', 'WRONG_STATE'],
 })
 
-/** What of a confirmed record can be corrected. */
+/** The fields of a confirmed record that can be amended. */
 export const amendable = ['minutes', 'attendance', 'actualStart', 'actualEnd', 'agenda', 'votes', 'place', 'title'] as const
 
 export const amendGathering = operation({
@@ -137,8 +142,8 @@ export const amendGathering = operation({
   method: 'PUT',
   path: `${gatheringPath}/amendments/:amendmentId`,
   summary: {
-    zh: '确认后更正（另一人同意后生效，原文保留可见）',
-    en: 'Amend after confirmation, once another person agrees; the old text stays visible',
+    zh: '更正已确认的会议记录（双人办理，原文保留可见）',
+    en: 'Amend a confirmed record (two-person approval; the old text stays visible)',
   },
   access: { may: 'amend:gathering', within: 'organisationId', afterEnd: true, expect: secretaries },
   params: idParams('organisationId', 'gatheringId', 'amendmentId'),
@@ -146,7 +151,7 @@ export const amendGathering = operation({
     field: z.enum(amendable),
     /** The member, for `attendance`; the item of the agenda, for `agenda` and `votes`. */
     of: Id.nullable().default(null),
-    /** A text; a moment of the same day for the hours; a state of the roll; votes as `9 1 0`: for, against, abstained. */
+    /** Depends on `field`: a text, a time on the same day, an attendance state, or votes as `9 1 0` (for, against, abstained). */
     new: text(50000),
     reason: line(200),
   }),

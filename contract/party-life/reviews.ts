@@ -15,14 +15,13 @@ export const reviewStates = vocabulary({
   OPINION: { zh: '写评定意见', en: 'Waiting for the opinions' },
   CLOSED: { zh: '已结束', en: 'Closed' },
 })
-/** 优秀 · 合格 · 基本合格 · 不合格. */
 export const grades = vocabulary({
   EXCELLENT: { zh: '优秀', en: 'Excellent' },
   QUALIFIED: { zh: '合格', en: 'Qualified' },
   BASICALLY_QUALIFIED: { zh: '基本合格', en: 'Basically qualified' },
   UNQUALIFIED: { zh: '不合格', en: 'Not qualified' },
 })
-/** What is done before the meeting: 学习 · 谈心谈话 · 征求意见 · 对照检查. */
+/** Preparation steps before the meeting: 学习, 谈心谈话, 征求意见, 对照检查. */
 export const preparations = vocabulary({
   STUDY: { zh: '集中学习', en: 'Study together' },
   TALKS: { zh: '谈心谈话', en: 'Heart-to-heart talks' },
@@ -47,22 +46,22 @@ const Prepared = z.object({
   note: z.string(),
 })
 
-/** One who is reviewed, as those who run the review see them: never a text, those are opened one at a time. */
+/** A reviewed member as the review's organisers see them. Contains no texts; those are opened one member at a time. */
 const Reviewed = z.object({
   memberId: Id,
   name: z.string(),
   probationary: z.boolean(),
-  /** 个人自评 is written. */
+  /** True if the self-assessment (个人自评) is written. */
   assessed: z.boolean(),
-  /** 党员互评 on paper, as entered. Null to those who only read. */
+  /** The entered totals of the peer rating (党员互评) on paper. Null for read-only callers. */
   paper: Tally.nullable(),
-  /** 党员互评 altogether, paper and phones; null until the ballots are counted, and for one whom too few voted on. */
+  /** Peer rating (党员互评) totals from paper and phones. Null before the count, or if too few voted on this member. */
   peers: Tally.nullable(),
-  /** 民主测评 by the masses, as entered. */
+  /** The entered totals of the rating by non-members (民主测评). */
   masses: Tally.nullable(),
   grade: Grade.nullable(),
   hasOpinion: z.boolean(),
-  /** Corrections after closing. */
+  /** Number of amendments after closing. */
   amended: z.int(),
   version: Version,
 })
@@ -72,26 +71,26 @@ export const Review = z.object({
   organisationName: z.string(),
   year: Year,
   state: z.enum(reviewStates),
-  /** The organisational-life meeting at which it is done, when there is one on record. */
+  /** The organisational-life meeting at which the review takes place, if recorded. */
   gathering: z.object({ id: Id, title: z.string(), heldOn: Day.nullable(), kinds: z.array(z.enum(segmentKinds)) }).nullable(),
   preparation: z.array(Prepared),
   people: z.array(Reviewed),
-  /** Members who have taken their token to vote on a phone. */
+  /** Number of members who took a token to vote by phone. */
   tokens: z.int(),
-  /** Ballots in the box, or that were counted: how many, never whose. Null while another node of the platform keeps the box. */
+  /** Number of ballots cast or counted; the voters are never known. Null while another server holds the ballot box. */
   ballots: z.int().nullable(),
-  /** People of the masses who took part in 民主测评. */
+  /** Number of non-members who took part in 民主测评. */
   massVoters: z.int(),
   quota: z.object({ met: z.boolean(), most: z.int(), excellent: z.int(), sentence: Sentence, ruleId: z.string() }),
-  /** A grade is not a decision about 党籍. */
+  /** A notice that a grade is not a decision about membership (党籍). */
   noDecision: Sentence,
-  /** Why more are 优秀 than the rule generally allows. */
+  /** The reason for exceeding the usual quota of 优秀 grades. */
   overReason: z.string(),
   closedOn: Day.nullable(),
   closedByName: z.string(),
-  /** What is lacking and cannot be made up for once the review has gone on, in words. */
+  /** Warnings about missing items that cannot be added after the next step. */
   lacking: z.array(Sentence),
-  /** What the caller may do with it now (steps.ts). */
+  /** The steps that the caller may take now (steps.ts). */
   may: z.array(z.enum(reviewStepNames)),
   version: Version,
 })
@@ -106,14 +105,14 @@ const LetterAmendment = z.object({
   reason: z.string(),
 })
 
-/** 反馈意见书: what the organisation tells one member. */
+/** The organisation's feedback letter (反馈意见书) to one member. */
 export const Letter = z.object({
   organisationName: z.string(),
   year: Year,
   name: z.string(),
   grade: Grade.nullable(),
   opinion: z.string(),
-  /** How peers and masses voted, or why that is not shown. */
+  /** How peers and non-members voted, or why that is not shown. */
   peers: Sentence,
   masses: Sentence,
   noDecision: Sentence,
@@ -121,7 +120,7 @@ export const Letter = z.object({
   amendments: z.array(LetterAmendment),
 })
 
-/** What is sealed about one person, opened. */
+/** One member's decrypted review documents. */
 const Papers = z.object({
   memberId: Id,
   name: z.string(),
@@ -140,7 +139,7 @@ export const reviewReaders = {
 } as const
 export const reviewWriters = { BRANCH_SECRETARY: ['own', 'child'], RECORDER: ['own', 'child'] } as const
 const secretaries = { BRANCH_SECRETARY: ['own', 'child'] } as const
-/** Nobody assesses themselves: a secretary's grade and opinion are written by somebody else of the branch, or by its superior. */
+/** Members cannot grade themselves. Another officer of the branch, or the superior, writes the secretary's grade and opinion. */
 const themselves = { zh: '本人', en: 'The member themselves' } as const
 
 const within = '/organisations/:organisationId' as const
@@ -152,7 +151,7 @@ export const listReviews = operation({
   id: 'reviews.listReviews',
   method: 'GET',
   path: `${within}/reviews`,
-  summary: { zh: '一个党支部历年的民主评议', en: 'Democratic reviews of a branch, by year' },
+  summary: { zh: '查询党支部历年的民主评议', en: "List a branch's democratic reviews by year" },
   access: { may: 'read:review', within: 'organisationId', expect: reviewReaders },
   params: idParams('organisationId'),
   returns: z.object({
@@ -164,7 +163,7 @@ export const getReview = operation({
   id: 'reviews.getReview',
   method: 'GET',
   path: reviewPath,
-  summary: { zh: '一年的组织生活会和民主评议', en: 'The review of a branch for a year' },
+  summary: { zh: '查询年度组织生活会和民主评议', en: "Get a branch's review for a year" },
   access: { may: 'read:review', within: 'organisationId', expect: reviewReaders },
   params: reviewParams,
   returns: Review,
@@ -175,7 +174,7 @@ export const putReview = operation({
   id: 'reviews.putReview',
   method: 'PUT',
   path: reviewPath,
-  summary: { zh: '开始准备，或改关联的组织生活会', en: 'Begin to prepare, or name the meeting it is done at' },
+  summary: { zh: '发起民主评议或修改关联的组织生活会', en: 'Create a review or change its linked meeting' },
   access: { may: 'write:review', within: 'organisationId', expect: reviewWriters },
   params: reviewParams,
   body: z.strictObject({ gatheringId: Id.nullable().default(null) }),
@@ -187,7 +186,7 @@ export const putPreparation = operation({
   id: 'reviews.putPreparation',
   method: 'PUT',
   path: `${reviewPath}/preparation`,
-  summary: { zh: '会前准备的一项', en: 'One step of the preparation' },
+  summary: { zh: '登记会前准备事项', en: 'Record a preparation step' },
   access: { may: 'write:review', within: 'organisationId', expect: reviewWriters },
   params: reviewParams,
   body: z.strictObject({ step: z.enum(preparations), doneOn: Day.nullable(), note: text(500).default('') }),
@@ -199,7 +198,7 @@ export const openRatings = operation({
   id: 'reviews.openRatings',
   method: 'PUT',
   path: `${reviewPath}/ratings/opening`,
-  summary: { zh: '开始自评和互评：按当天名册确定参加评议的人', en: 'Open self-assessment and ratings; the roster of the day is fixed' },
+  summary: { zh: '开始自评和互评：按当天名册确定参加评议的人', en: "Open self-assessment and peer rating, and snapshot the day's roster" },
   access: { may: 'decide:review', within: 'organisationId', expect: secretaries },
   params: reviewParams,
   body: z.strictObject({ version: Version }),
@@ -211,7 +210,7 @@ export const putTallies = operation({
   id: 'reviews.putTallies',
   method: 'PUT',
   path: `${reviewPath}/tallies`,
-  summary: { zh: '录入纸质互评票和群众测评票的票数', en: 'Enter the tallies of secret paper: peers and masses' },
+  summary: { zh: '录入纸质互评票和群众测评票的票数', en: 'Enter the paper ballot totals of peers and non-members' },
   access: { may: 'write:review', within: 'organisationId', afterEnd: true, expect: reviewWriters },
   params: reviewParams,
   body: z.strictObject({
@@ -229,12 +228,12 @@ export const closeRatings = operation({
   id: 'reviews.closeRatings',
   method: 'PUT',
   path: `${reviewPath}/ratings/closing`,
-  summary: { zh: '截止并计票：只留票数，单张票随即销毁', en: 'Close and count: the tallies stay, single ballots are destroyed' },
+  summary: { zh: '截止并计票（仅保留票数，销毁单张选票）', en: 'Close and count the ballot, keeping only the totals' },
   access: { may: 'decide:review', within: 'organisationId', afterEnd: true, expect: secretaries },
   params: reviewParams,
   body: z.strictObject({
     version: Version,
-    /** Too few voted on phones: their ballots are destroyed uncounted, and paper decides. */
+    /** Use when too few voted by phone: their ballots are destroyed uncounted, and only paper ballots count. */
     withoutPhones: z.boolean().default(false),
   }),
   returns: Review,
@@ -245,12 +244,12 @@ export const putOpinion = operation({
   id: 'reviews.putOpinion',
   method: 'PUT',
   path: `${reviewPath}/opinions/:memberId`,
-  summary: { zh: '评定等次和组织意见', en: "The organisation's grade and opinion of one member" },
+  summary: { zh: '填写评定等次和组织意见', en: "Save the organisation's grade and opinion for a member" },
   access: { may: 'assess:member', within: 'organisationId', notSameAs: themselves, afterEnd: true, expect: reviewReaders },
   params: personParams,
   body: z.strictObject({
     grade: Grade.nullable(),
-    /** Absent: the sealed text stays as it is. */
+    /** Omit it to keep the stored, encrypted text. */
     opinion: text(4000).optional(),
     version: Version,
   }),
@@ -262,12 +261,12 @@ export const closeReview = operation({
   id: 'reviews.closeReview',
   method: 'PUT',
   path: `${reviewPath}/closing`,
-  summary: { zh: '结束评议：每人收到反馈意见书', en: 'Close the review: each member gets a letter' },
+  summary: { zh: '结束评议并发出反馈意见书', en: 'Close a review and issue the feedback letters' },
   access: { may: 'decide:review', within: 'organisationId', afterEnd: true, expect: secretaries },
   params: reviewParams,
   body: z.strictObject({
     version: Version,
-    /** Needed when more are 优秀 than the rule generally allows. */
+    /** Required when the 优秀 grades exceed the usual quota. */
     overReason: text(500).default(''),
   }),
   returns: Review,
@@ -278,7 +277,7 @@ export const amendReview = operation({
   id: 'reviews.amendReview',
   method: 'PUT',
   path: `${reviewPath}/amendments/:amendmentId`,
-  summary: { zh: '结束后更正（原来的保留，本人看得到）', en: 'Amend after closing; what was said before stays, and the member sees both' },
+  summary: { zh: '更正已结束的评议（原内容保留，本人可见）', en: 'Amend a closed review; the member sees the old and new values' },
   access: { may: 'assess:member', within: 'organisationId', notSameAs: themselves, afterEnd: true, expect: reviewReaders },
   params: z.strictObject({ organisationId: Id, year: Year, amendmentId: Id }),
   body: z.strictObject({ memberId: Id, field: z.enum(amendedFields), new: line(4000), reason: line(200) }),
@@ -290,7 +289,10 @@ export const openPapers = operation({
   id: 'reviews.openPapers',
   method: 'POST',
   path: `${reviewPath}/people/:memberId/papers`,
-  summary: { zh: '打开一个人的自评和组织意见（写明用途，留痕）', en: 'Open the sealed papers about one member, with a purpose, on record' },
+  summary: {
+    zh: '查看党员的自评和组织意见（写明用途，留痕）',
+    en: "Read a member's self-assessment and opinion (purpose required, audited)",
+  },
   access: { may: 'decide:review', within: 'organisationId', purpose: true, afterEnd: true, expect: secretaries },
   params: personParams,
   returns: Papers,
@@ -303,7 +305,7 @@ export const putMyAssessment = operation({
   id: 'reviews.putMyAssessment',
   method: 'PUT',
   path: '/me/reviews/:year/assessment',
-  summary: { zh: '写个人自评', en: 'Write my self-assessment' },
+  summary: { zh: '提交个人自评', en: 'Save my self-assessment' },
   access: { self: true },
   params: myYear,
   body: z.strictObject({ text: text(8000), ownGrade: Grade.nullable().default(null) }),
@@ -315,7 +317,7 @@ export const getMyLetter = operation({
   id: 'reviews.getMyLetter',
   method: 'GET',
   path: '/me/reviews/:year/letter',
-  summary: { zh: '我的反馈意见书', en: 'My letter' },
+  summary: { zh: '查询本人的反馈意见书', en: 'Get my feedback letter' },
   access: { self: true },
   params: myYear,
   returns: Letter,

@@ -22,7 +22,7 @@ export const studyForms = vocabulary({
 /** A calendar year. */
 const Year = z.string().regex(/^(19|20|21)\d\d$/, '需要形如 2026 的年份 / must be a year like 2026')
 
-/** One thing to read, hear or see. An article carries its text, everything else a file. */
+/** One part of a study pack. An article contains its text; other kinds refer to a file. */
 export const PartInput = z.strictObject({
   id: Id,
   kind: z.enum(partKinds),
@@ -39,9 +39,9 @@ export const Part = z.object({
   text: z.string(),
   fileId: Id.nullable(),
   mediaType: z.string(),
-  /** Of the file, or of the text in UTF-8. */
+  /** Size of the file, or of the text in UTF-8. */
   bytes: z.int(),
-  /** Of the file, hex; empty for an article. */
+  /** Hash of the file in hex; empty for an article. */
   sha256: z.string(),
 })
 
@@ -52,9 +52,9 @@ export const PackRow = z.object({
   title: z.string(),
   summary: z.string(),
   kinds: z.array(z.enum(partKinds)),
-  /** Of all parts. */
+  /** Total size of all parts. */
   bytes: z.int(),
-  /** How long it takes together, as the publisher thinks. */
+  /** The publisher's estimate of the study time. */
   minutes: z.int(),
   /** Last day on which it is offered; null: until it is withdrawn. */
   expiresOn: Day.nullable(),
@@ -82,7 +82,7 @@ export const listPacks = operation({
   id: 'study.listPacks',
   method: 'GET',
   path: '/study/packs',
-  summary: { zh: '发给我所在党组织的学习包', en: 'Study packs offered to where I am' },
+  summary: { zh: '查询本人所在党组织的学习包', en: 'List the study packs available to my organisation' },
   access: { self: true },
   query: PageQuery,
   returns: page(PackRow),
@@ -92,33 +92,33 @@ export const getPack = operation({
   id: 'study.getPack',
   method: 'GET',
   path: '/study/packs/:packId',
-  summary: { zh: '一个学习包', en: 'One study pack' },
+  summary: { zh: '查询学习包详情', en: 'Get a study pack' },
   access: { self: true },
   params: idParams('packId'),
   returns: Pack,
   fails: ['NOT_FOUND'],
 })
 
-/** Answers with the bytes of the file, or with those that `Range` asks for, so that a download goes on where it was cut. */
+/** Returns the file's bytes. Supports `Range`, so that an interrupted download can resume. */
 export const getPartFile = operation({
   id: 'study.getPartFile',
   method: 'GET',
   path: '/study/packs/:packId/parts/:partId/content',
-  summary: { zh: '学习包里的文件（支持断点续传）', en: 'A file of a study pack; can be fetched in parts' },
+  summary: { zh: '下载学习包的文件（支持断点续传）', en: 'Download a study pack file (resumable)' },
   access: { self: true },
   params: idParams('packId', 'partId'),
   returns: z.unknown(),
   fails: ['NOT_FOUND'],
 })
 
-/** Whom a pack is offered to: counts of the subtree, never who opened it. */
+/** The size of a pack's audience in the subtree. Individual readers are never tracked. */
 export const Reach = z.object({ branches: z.int(), members: z.int() })
 
 export const listPublished = operation({
   id: 'study.listPublished',
   method: 'GET',
   path: '/organisations/:organisationId/study-packs',
-  summary: { zh: '本组织发布的学习包（含已撤回）', en: 'Packs published by this organisation, withdrawn ones too' },
+  summary: { zh: '查询本组织发布的学习包（含已撤回）', en: "List an organisation's published packs, including withdrawn ones" },
   access: { may: 'publish:study', within: 'organisationId', expect: publishers },
   params: idParams('organisationId'),
   query: PageQuery,
@@ -149,10 +149,10 @@ export const withdrawPack = operation({
   fails: ['NOT_FOUND'],
 })
 
-/** What is studied at a gathering, and how long. */
+/** One study topic of a gathering, with its duration. */
 export const StudyItem = z.strictObject({
   id: Id,
-  /** Null when it is no pack: a document read aloud, a talk. */
+  /** Null for material outside a pack, such as a document read aloud or a lecture. */
   packId: Id.nullable(),
   title: line(120),
   minutes: z.int().min(1, '至少 1 分钟 / at least one minute').max(480, '最多 480 分钟 / at most 480 minutes'),
@@ -167,7 +167,7 @@ export const StudyPlan = z.object({
   counted: z.int().nullable(),
   /** Changed after the gathering was confirmed. */
   addedLater: z.boolean(),
-  /** The caller may change it now: secretary and recorder until it is confirmed, then the secretary. */
+  /** True if the caller may edit the plan: the secretary or recorder before confirmation, only the secretary afterwards. */
   mayChange: z.boolean(),
   version: Version,
 })
@@ -178,7 +178,7 @@ export const getStudyPlan = operation({
   id: 'study.getStudyPlan',
   method: 'GET',
   path: gatheringPath,
-  summary: { zh: '这次活动学什么、学多久', en: 'What is studied at a gathering, and how long' },
+  summary: { zh: '查询活动的学习内容和时长', en: "Get a gathering's study plan" },
   access: { may: 'read:gathering', within: 'organisationId', expect: gatheringReaders },
   params: idParams('organisationId', 'gatheringId'),
   returns: StudyPlan,
@@ -189,7 +189,7 @@ export const putStudyPlan = operation({
   id: 'study.putStudyPlan',
   method: 'PUT',
   path: gatheringPath,
-  summary: { zh: '安排集体学习内容', en: 'Arrange what is studied together' },
+  summary: { zh: '安排集体学习内容', en: "Set a gathering's study plan" },
   access: { may: 'write:gathering', within: 'organisationId', expect: gatheringWriters },
   params: idParams('organisationId', 'gatheringId'),
   body: z.strictObject({ items: z.array(StudyItem).max(20), version: Version }),
@@ -209,7 +209,7 @@ export const LearnedRow = z.object({
   training: z.boolean(),
 })
 
-/** 学时 of a year with what is still missing, in words. Tenths of an hour, rounded down. */
+/** A year's study hours (学时) and the shortfall, with an explanation. In tenths of an hour, rounded down. */
 export const Learning = z.object({
   tenths: z.int(),
   requiredTenths: z.int(),
@@ -220,14 +220,14 @@ export const Learning = z.object({
   ruleVersion: z.string(),
 })
 
-/** A class 培训班 in a ledger; one over New Year stands in both. */
+/** A training class (培训班) in a ledger. A class that spans New Year appears in both years. */
 export const ClassRow = z.object({
   /** The enrolment. */
   caseId: Id,
   title: z.string(),
   firstDay: Day,
   lastDay: Day,
-  /** Those that count in this year. */
+  /** The minutes that count in this year. */
   minutes: z.int(),
 })
 
@@ -237,18 +237,17 @@ export const getMyLedger = operation({
   id: 'study.getMyLedger',
   method: 'GET',
   path: '/me/study-ledger',
-  summary: { zh: '我的学习台账（自动生成）', en: 'My learning ledger, computed' },
+  summary: { zh: '查询本人学习台账', en: 'Get my study ledger' },
   access: { self: true },
   query: z.strictObject({ year: Year.optional() }),
   returns: Ledger,
 })
 
-/** Answers with a PDF on A4. */
 export const getMyLedgerPaper = operation({
   id: 'study.getMyLedgerPaper',
   method: 'GET',
   path: '/me/study-ledger/paper',
-  summary: { zh: '我的学习台账（A4，可打印）', en: 'My learning ledger on A4' },
+  summary: { zh: '下载本人学习台账（A4 PDF）', en: 'Download my study ledger (A4 PDF)' },
   access: { self: true },
   query: z.strictObject({ year: Year.optional() }),
   returns: z.unknown(),
@@ -258,7 +257,7 @@ export const listLedgers = operation({
   id: 'study.listLedgers',
   method: 'GET',
   path: '/organisations/:organisationId/study-ledger',
-  summary: { zh: '本支部的集体学习台账（按名册顺序）', en: 'Collective study of the branch, in the order of the roster' },
+  summary: { zh: '查询本支部集体学习台账（按名册顺序）', en: "List a branch's study ledgers in roster order" },
   access: { may: 'read:ledger', within: 'organisationId', expect: { BRANCH_SECRETARY: ['own', 'child'] } },
   params: idParams('organisationId'),
   query: z.strictObject({ year: Year.optional() }),
@@ -284,7 +283,7 @@ export const askQuestion = operation({
   id: 'study.askQuestion',
   method: 'PUT',
   path: '/organisations/:organisationId/study-questions/:questionId',
-  summary: { zh: '向支部提问', en: 'Ask the branch' },
+  summary: { zh: '向支部提问', en: 'Send a study question to the branch' },
   access: { may: 'attend:gathering', within: 'organisationId', expect: gatheringAttenders },
   params: idParams('organisationId', 'questionId'),
   body: z.strictObject({ packId: Id.nullable().default(null), text: line(500) }),
@@ -296,7 +295,7 @@ export const listQuestions = operation({
   id: 'study.listQuestions',
   method: 'GET',
   path: '/organisations/:organisationId/study-questions',
-  summary: { zh: '党员提给支部的问题', en: 'Questions to the branch' },
+  summary: { zh: '查询党员向支部提出的问题', en: 'List the study questions sent to a branch' },
   access: { may: 'answer:study', within: 'organisationId', expect: officers },
   params: idParams('organisationId'),
   query: PageQuery,
@@ -307,7 +306,7 @@ export const answerQuestion = operation({
   id: 'study.answerQuestion',
   method: 'PUT',
   path: '/organisations/:organisationId/study-questions/:questionId/answer',
-  summary: { zh: '回答问题', en: 'Answer a question' },
+  summary: { zh: '答复学习提问', en: 'Answer a question' },
   access: { may: 'answer:study', within: 'organisationId', afterEnd: true, expect: officers },
   params: idParams('organisationId', 'questionId'),
   body: z.strictObject({ text: line(2000) }),
@@ -319,7 +318,7 @@ export const listMyQuestions = operation({
   id: 'study.listMyQuestions',
   method: 'GET',
   path: '/me/study-questions',
-  summary: { zh: '我提的问题和答复', en: 'My questions and their answers' },
+  summary: { zh: '查询本人的提问及答复', en: 'List my study questions with their answers' },
   access: { self: true },
   returns: z.object({ items: z.array(Question) }),
 })

@@ -1,10 +1,9 @@
-/** 谈心谈话: that two people talked, and on which day; nothing of what was said. */
+/** Heart-to-heart talks (谈心谈话). Only the two participants and the date are recorded, never the content. */
 import { z } from 'zod'
 import { operation } from '../operation.ts'
 import { reviewReaders, reviewWriters, Year } from './reviews.ts'
 import { Day, Done, Id, idParams, Sentence } from '../schemas.ts'
 
-/** 谈心谈话: the day and the pair, nothing of what was said. */
 export const Talk = z.object({
   id: Id,
   day: Day,
@@ -18,13 +17,13 @@ export const listTalks = operation({
   id: 'reviews.listTalks',
   method: 'GET',
   path: '/organisations/:organisationId/talks',
-  summary: { zh: '谈心谈话：谁和谁、哪天，不记内容', en: 'Heart-to-heart talks: the day and the pair, no content' },
+  summary: { zh: '查询谈心谈话记录（仅人员和日期）', en: 'List heart-to-heart talks (participants and date only)' },
   access: { may: 'read:review', within: 'organisationId', expect: reviewReaders },
   params: idParams('organisationId'),
   query: z.strictObject({ year: Year }),
   returns: z.object({
     items: z.array(Talk),
-    /** What the rule asks this year, and by name who has not talked yet. */
+    /** This year's requirements under the rule, naming the members who have not talked yet. */
     asked: z.array(
       z.object({ between: z.enum(['COMMITTEE', 'COMMITTEE_MEMBER', 'MEMBERS']), met: z.boolean(), sentence: Sentence, ruleId: z.string() }),
     ),
@@ -35,7 +34,7 @@ export const putTalk = operation({
   id: 'reviews.putTalk',
   method: 'PUT',
   path: '/organisations/:organisationId/talks/:talkId',
-  summary: { zh: '记一次谈心谈话', en: 'Note a heart-to-heart talk' },
+  summary: { zh: '登记谈心谈话', en: 'Record a heart-to-heart talk' },
   access: { may: 'write:review', within: 'organisationId', expect: reviewWriters },
   params: idParams('organisationId', 'talkId'),
   body: z.strictObject({ day: Day, memberId: Id, otherMemberId: Id }),
@@ -47,7 +46,7 @@ export const removeTalk = operation({
   id: 'reviews.removeTalk',
   method: 'DELETE',
   path: '/organisations/:organisationId/talks/:talkId',
-  summary: { zh: '去掉记错的谈心谈话', en: 'Take away a talk that was noted by mistake' },
+  summary: { zh: '删除误登记的谈心谈话', en: 'Delete a talk recorded by mistake' },
   access: { may: 'write:review', within: 'organisationId', afterEnd: true, expect: reviewWriters },
   params: idParams('organisationId', 'talkId'),
   returns: Done,
@@ -57,7 +56,7 @@ export const putMyTalk = operation({
   id: 'reviews.putMyTalk',
   method: 'PUT',
   path: '/me/talks/:talkId',
-  summary: { zh: '记我的一次谈心谈话', en: 'Note a talk of mine' },
+  summary: { zh: '登记本人的谈心谈话', en: 'Record my own heart-to-heart talk' },
   access: { self: true },
   params: idParams('talkId'),
   body: z.strictObject({ day: Day, otherMemberId: Id }),

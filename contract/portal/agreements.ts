@@ -14,15 +14,15 @@ export const agreementStates = vocabulary({
 
 export const Agreement = z.object({
   id: Id,
-  /** That is done once agreed, by its id in the contract. */
+  /** Id of the operation that runs after approval. */
   operation: z.string(),
-  /** What is asked for. */
+  /** Description of the request. */
   about: Sentence,
   organisationId: Id,
   organisationName: z.string(),
   byName: z.string(),
   state: z.enum(agreementStates),
-  /** Agreed to, and whoever asked comes back for a file. */
+  /** True if the request is approved and the requester must return to download a file. */
   fetched: z.boolean(),
   madeAt: Moment,
   goodUntil: Moment,
@@ -34,7 +34,7 @@ export const listAgreements = operation({
   id: 'identity.listAgreements',
   method: 'GET',
   path: '/me/agreements',
-  summary: { zh: '等我同意的事、我提出的事、我办过的事', en: 'What waits for my agreement, what I have asked for and what I have decided' },
+  summary: { zh: '查询本人待审批、已发起和已审批的事项', en: 'List the approval requests that await me, that I made and that I decided' },
   access: { self: true },
   returns: z.object({ others: z.array(Agreement), mine: z.array(Agreement), decided: z.array(Agreement) }),
 })
@@ -43,7 +43,7 @@ export const decideAgreement = operation({
   id: 'identity.decideAgreement',
   method: 'PUT',
   path: '/me/agreements/:agreementId',
-  summary: { zh: '同意或不同意；同意后随即办理', en: 'Agree or refuse; what is agreed to is done at once' },
+  summary: { zh: '审批双人办理事项（同意后立即执行）', en: 'Approve or reject a request; an approved request runs immediately' },
   access: { self: true, fresh: true },
   params: idParams('agreementId'),
   body: z
@@ -60,7 +60,7 @@ export const withdrawAgreement = operation({
   id: 'identity.withdrawAgreement',
   method: 'DELETE',
   path: '/me/agreements/:agreementId',
-  summary: { zh: '撤回我提出的、还没有人办的事', en: 'Take back what I asked for and nobody has decided on' },
+  summary: { zh: '撤回本人发起的待审批事项', en: 'Withdraw my pending approval request' },
   access: { self: true },
   params: idParams('agreementId'),
   returns: Done,

@@ -1,4 +1,7 @@
-/** The audit as the auditor 审计管理员 reads it: who did or read what, in which post, for which purpose; and whether it still is as it was written. */
+/**
+ * The audit log for the auditor (审计管理员): who did or read what, in which post and for which purpose, and verification that the log is
+ * unaltered.
+ */
 import { z } from 'zod'
 import { operation } from '../operation.ts'
 import { type Role, roleNames } from '../roles.ts'
@@ -7,7 +10,10 @@ import { Day, Id, Moment, page, PageQuery, Sentence, text } from '../schemas.ts'
 
 const auditors: Partial<Record<Role, readonly ['own']>> = { AUDITOR: ['own'] }
 
-/** What an auditor looks for first, and the acts each stands for. `REFUSED`: what was not done and is recorded all the same: refused, waiting for a second person, or a search that found nothing. */
+/**
+ * Quick filters for auditors, each with its operations. `REFUSED` covers attempts that are logged but had no effect: rejected, awaiting
+ * approval, or a search without results.
+ */
 export const auditKinds = {
   POSTS: {
     zh: '授予、结束和查找岗位',
@@ -37,71 +43,71 @@ export const auditKinds = {
 export const auditKindNames = vocabulary(auditKinds)
 
 const filters = {
-  /** Full name of who did it. */
+  /** The actor's full name. */
   person: text(40).optional(),
-  /** Full name of the member whose record it was done with. */
+  /** Full name of the member whose record was accessed. */
   concerned: text(40).optional(),
-  /** Name of the act, `members.getMember`. */
+  /** The audit action, such as `members.getMember`. */
   operation: text(80).optional(),
   kind: z.enum(auditKindNames).optional(),
-  /** The post acted in. */
+  /** The role of the actor's post. */
   role: z.enum(roleNames).optional(),
   /** First and last day, Asia/Shanghai. */
   from: Day.optional(),
   until: Day.optional(),
-  /** Words in the purpose. */
+  /** Searches the stated purpose. */
   purpose: text(40).optional(),
-  /** What it was done to: whose record was read, for example. An auditor finds the id in an entry. */
+  /** Id of the affected record, as shown in an audit entry. */
   subject: Id.optional(),
-  /** Six digits, as the entry says it; with it a subject is found at once. */
+  /** The entry's six-digit county code. Speeds up a search by `subject`. */
   county: text(6).optional(),
-  /** Also what members did in their own matters: signing in, answering a notice. */
+  /** Includes members' actions in their own matters, such as signing in or replying to a notice. */
   members: z.enum(['0', '1']).default('0'),
 }
 
 export const AuditRecord = z.object({
   id: Id,
-  /** Together with `id` where it stands in the order of commits. */
+  /** With `id`, gives the entry's position in commit order. */
   transaction: z.string(),
   at: Moment,
   operation: z.string(),
-  /** What was done, in words. */
+  /** Display name of the action. */
   what: Sentence,
   actorName: z.string(),
   accountId: Id.nullable(),
   role: z.enum(roleNames).nullable(),
   roleName: Sentence.nullable(),
-  /** Where the post is held; empty without one. */
+  /** The post's organisation; empty if there was no post. */
   organisationName: z.string(),
   purpose: z.string().nullable(),
-  /** Rows that came back or were written. */
+  /** Number of rows read or written. */
   rows: z.int(),
 })
 
-/** Newest first. An auditor at the top sees everything; one further down what was done in posts of the own subtree. */
+/** Newest first. The top organisation's auditor sees all entries; other auditors see those made in posts of their subtree. */
 export const listEntries = operation({
   id: 'audit.listEntries',
   method: 'GET',
   path: '/audit',
-  summary: { zh: '查阅审计记录', en: 'Read the audit' },
+  summary: { zh: '查阅审计记录', en: 'List audit entries' },
   access: { may: 'read:audit', within: 'post', expect: auditors },
   query: PageQuery.extend(filters),
   returns: page(AuditRecord),
 })
 
-/** One entry in full: also what it was done to, and the post as it was granted. */
+/** Returns one entry with its subject and the details of the post's grant. */
 export const getEntry = operation({
   id: 'audit.getEntry',
   method: 'GET',
   path: '/audit/entries/:transaction/:entryId',
-  summary: { zh: '查看一条审计记录', en: 'Read one entry of the audit' },
+  summary: { zh: '查看一条审计记录', en: 'Get an audit entry' },
   access: { may: 'read:audit', within: 'post', expect: auditors },
   params: z.strictObject({ transaction: text(40), entryId: Id }),
   returns: AuditRecord.extend({
     county: z.string(),
-    /** What it was done to; an auditor reads no records. */
+    /** Id of the affected record. Auditors cannot read the record itself. */
     subjectId: Id.nullable(),
-    /** Whose record it was, where it was a person's. */
+    /** The person's name, if the record is about a person. */
     subjectName: z.string().nullable(),
     post: z.object({ from: Day, until: Day.nullable(), grantedByName: z.string().nullable() }).nullable(),
   }),
@@ -111,12 +117,12 @@ export const getEntry = operation({
 /** Maximum rows per file. A larger export would need a second person's approval, so the caller must choose a shorter period. */
 export const mostExported = 1000
 
-/** Answers with an Excel workbook of what the same filters list. */
+/** Returns an Excel workbook. Takes the same filters as `listEntries`. */
 export const exportEntries = operation({
   id: 'audit.exportEntries',
   method: 'GET',
   path: '/audit/export',
-  summary: { zh: '导出审计记录（Excel）', en: 'The audit as Excel' },
+  summary: { zh: '导出审计记录（Excel）', en: 'Export audit entries (Excel)' },
   access: { may: 'read:audit', within: 'post', expect: auditors },
   query: z.strictObject(filters),
   returns: z.unknown(),
@@ -138,7 +144,7 @@ export const AuditReport = z.object({
   at: Moment,
   /** Rows compared. */
   checked: z.int(),
-  /** Rows that are missing or late and that whoever keeps the witness has explained. */
+  /** Missing or late rows for which the witness's operator has recorded an explanation. */
   explained: z.int(),
   findings: z.array(
     z.object({
@@ -149,18 +155,20 @@ export const AuditReport = z.object({
       count: z.int(),
       /** At most a hundred. */
       rows: z.array(z.object({ id: Id, transaction: z.string(), at: Moment })),
-      /** What stands at the table and does not belong there, in PostgreSQL's words. */
+      /** Unexpected database objects on the audit table, as PostgreSQL describes them. */
       strange: z.array(z.string()).optional(),
     }),
   ),
 })
 
 export const AuditWitness = z.object({
-  /** `NONE`: no witness is set up. `AWAY`: it cannot be reached or is not the one that was named; nothing is secured meanwhile. */
+  /** `NONE`: no witness is configured. `AWAY`: it is unreachable or is not the configured one, so new rows are not protected. */
   state: z.enum(['NONE', 'AWAY', 'HERE']),
-  /** Why it is away. */
+  /** The reason for `AWAY`. */
   why: z.string().nullable(),
-  /** Where the journal ends, signed by both sides: kept on paper, it proves later that nothing before it was changed. */
+  /**
+   * The journal's latest checkpoint, signed by the witness and the platform. A printed copy later proves that no earlier entry was changed.
+   */
   end: z
     .object({
       number: z.int(),
@@ -172,9 +180,9 @@ export const AuditWitness = z.object({
       platformSignature: z.string(),
     })
     .nullable(),
-  /** How far verifying has come, while it is under way. */
+  /** Progress of a running verification. */
   verifying: z.object({ done: z.int(), of: z.int() }).nullable(),
-  /** What verifying found, the newest first. */
+  /** Verification reports, newest first. */
   reports: z.array(AuditReport),
 })
 
@@ -182,17 +190,17 @@ export const getWitness = operation({
   id: 'audit.getWitness',
   method: 'GET',
   path: '/audit/witness',
-  summary: { zh: '审计见证的状态和历次核对', en: 'The state of the witness, and what verifying found' },
+  summary: { zh: '查询审计见证状态和历次核对结果', en: "Get the audit witness's status and verification reports" },
   access: { may: 'read:audit', within: 'post', expect: auditors },
   returns: AuditWitness,
 })
 
-/** Begins to compare the whole audit with the journal of the witness; `getWitness` tells how far it is. */
+/** Starts comparing the whole audit log with the witness's journal. `getWitness` reports the progress. */
 export const verifyAudit = operation({
   id: 'audit.verifyAudit',
   method: 'POST',
   path: '/audit/verifications',
-  summary: { zh: '核对全部审计记录', en: 'Verify the whole audit' },
+  summary: { zh: '核对全部审计记录', en: 'Verify the whole audit log' },
   access: { may: 'read:audit', within: 'post', expect: auditors },
   returns: z.object({ begun: z.literal(true) }),
   fails: ['WITNESS_AWAY'],

@@ -45,10 +45,10 @@ export const NewPassword = z.string().min(10, '密码至少 10 位 / at least 10
 
 export const DeviceName = text(120).default('')
 
-/** `demoCode` is present only while the demo gateway is in use. The answer is the same for every number. */
+/** `demoCode` is present only with the demo gateway. The response is the same for every phone number. */
 const CodeSent = z.object({ sent: z.literal(true), validSeconds: z.int(), demoCode: z.string().optional() })
 
-/** What proves who somebody is: either of them. */
+/** Credentials: either a one-time code or a password. */
 const secret = {
   code: z
     .string()
@@ -65,7 +65,7 @@ export const requestCode = operation({
   id: 'identity.requestCode',
   method: 'POST',
   path: '/sign-in/code',
-  summary: { zh: '索取短信验证码', en: 'Ask for a one-time code by text message' },
+  summary: { zh: '获取短信验证码', en: 'Request a one-time code by SMS' },
   access: { public: true },
   body: z.strictObject({ phone: Phone }),
   returns: CodeSent,
@@ -86,9 +86,9 @@ export const signIn = operation({
       .string()
       .regex(/^\d{3}[\dXx]$/, '请填身份证号的后四位 / the last four characters of the identity number')
       .optional(),
-    /** What somebody is called who comes for the first time and is in nobody's file, when NEW_HERE asks for it. */
+    /** The name of a first-time user who is on no roster. Send it after NEW_HERE. */
     name: line(60).optional(),
-    /** Made once by the device and kept; the session works on this device only. */
+    /** Generated once and stored by the device. The session works only on this device. */
     deviceId: Id,
     deviceName: DeviceName,
   }),
@@ -100,7 +100,7 @@ export const me = operation({
   id: 'identity.me',
   method: 'GET',
   path: '/me',
-  summary: { zh: '我是谁、有哪些岗位', en: 'Who I am and which posts I hold' },
+  summary: { zh: '查询当前账号及其岗位', en: 'Get my account and posts' },
   access: { self: true },
   returns: Me,
 })
@@ -111,7 +111,7 @@ export const signOut = operation({
   path: '/sign-out',
   summary: { zh: '退出登录', en: 'Sign out of this device' },
   access: { self: true },
-  /** `shared`: a terminal for everybody, which also loses its mark of who has signed in on it. */
+  /** `shared`: a public terminal, whose known-device cookie is also cleared. */
   query: z.strictObject({ terminal: z.literal('shared').optional() }),
   returns: Done,
 })
@@ -128,7 +128,7 @@ export const listSessions = operation({
   id: 'identity.listSessions',
   method: 'GET',
   path: '/me/sessions',
-  summary: { zh: '我登录的设备', en: 'Devices I am signed in on' },
+  summary: { zh: '查询本人已登录的设备', en: 'List my signed-in devices' },
   access: { self: true },
   returns: z.object({ items: z.array(Session) }),
 })
@@ -137,7 +137,7 @@ export const revokeSession = operation({
   id: 'identity.revokeSession',
   method: 'DELETE',
   path: '/me/sessions/:sessionId',
-  summary: { zh: '让一台设备退出', en: 'Sign a device out' },
+  summary: { zh: '退出指定设备的登录', en: 'Sign a device out' },
   access: { self: true },
   params: idParams('sessionId'),
   returns: Done,
@@ -148,7 +148,7 @@ export const requestProof = operation({
   id: 'identity.requestProof',
   method: 'POST',
   path: '/me/proof/code',
-  summary: { zh: '向本人手机发验证码，再次确认身份', en: 'Send a code to my own number, to prove once more that it is me' },
+  summary: { zh: '发送重新验证身份的验证码', en: 'Send a re-authentication code to my phone' },
   access: { self: true },
   returns: CodeSent,
   fails: ['NOT_IN_THIS_ZONE', 'SMS_NOT_CONFIGURED', 'TOO_MANY_ATTEMPTS'],
@@ -158,7 +158,7 @@ export const prove = operation({
   id: 'identity.prove',
   method: 'POST',
   path: '/me/proof',
-  summary: { zh: '再次确认是本人，十分钟内办理重要事项', en: 'Prove once more that it is me; sensitive acts are open for ten minutes' },
+  summary: { zh: '重新验证身份（十分钟内可办理重要事项）', en: 'Re-authenticate to allow sensitive operations for ten minutes' },
   access: { self: true },
   body: Secret,
   returns: Done,
@@ -200,12 +200,12 @@ export const requestNewPhone = operation({
   fails: ['NOT_IN_THIS_ZONE', 'SMS_NOT_CONFIGURED', 'TOO_MANY_ATTEMPTS'],
 })
 
-/** Whoever has lost the number before has it changed by their branch (`members.putMember`), with the consent of the superior. */
+/** A member who has lost the old number asks the branch to change it (`members.putMember`), with the superior's approval. */
 export const changePhone = operation({
   id: 'identity.changePhone',
   method: 'PUT',
   path: '/me/phone',
-  summary: { zh: '换登录的手机号', en: 'Sign in with another number from now on' },
+  summary: { zh: '更换登录手机号', en: 'Change my sign-in phone number' },
   access: { self: true, fresh: true },
   body: z.strictObject({ phone: Phone, code: secret.code.unwrap() }),
   returns: Done,
@@ -216,7 +216,7 @@ export const DemoPerson = z.object({
   phone: z.string(),
   name: z.string(),
   post: z.string(),
-  /** The story this person is in, by its title; its people come in the order in which they act. */
+  /** Title of the demo scenario that the person belongs to. Its people are listed in the order in which they act. */
   tale: z.string(),
   story: z.string(),
   face: z.enum(['mobile', 'console', 'screen']),
@@ -226,7 +226,7 @@ export const listDemoPeople = operation({
   id: 'identity.listDemoPeople',
   method: 'GET',
   path: '/demo-people',
-  summary: { zh: '演示人物（仅演示环境）', en: 'People of the demo (demo only)' },
+  summary: { zh: '查询演示人物（仅演示环境）', en: 'List the demo users (demo only)' },
   access: { public: true },
   returns: z.object({ zone: z.enum(zones), withoutSms, items: z.array(DemoPerson) }),
 })
@@ -239,7 +239,7 @@ export const AuditEntry = z.object({
   actorName: z.string(),
   post: z.string(),
   purpose: z.string().nullable(),
-  /** How often that day; `at` is the last time. */
+  /** Number of accesses on that day; `at` is the latest. */
   times: z.int(),
 })
 
@@ -247,7 +247,7 @@ export const listWhoLooked = operation({
   id: 'identity.listWhoLooked',
   method: 'GET',
   path: '/me/looked-at',
-  summary: { zh: '谁看过我的资料', en: 'Who looked at my data' },
+  summary: { zh: '查询本人资料的被查阅记录', en: 'List the accesses to my data' },
   access: { self: true },
   returns: z.object({ items: z.array(AuditEntry) }),
 })

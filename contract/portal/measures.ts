@@ -1,6 +1,6 @@
 /**
- * Whatever is counted is defined here once: what it is called, what it counts and leaves out, and the very list that shows what was counted. The module
- * that keeps the records counts them (`measures` in its index.ts), the overview adds them up, and a page that shows a number opens it with `lists`.
+ * Defines each measure (metric) once: its label, what it includes and excludes, and the list of the records behind it. The module that owns
+ * the records counts them (`measures` in its index.ts), the overview sums them, and pages drill down with `lists`.
  */
 import { listDuties } from '../party-life/duties.ts'
 import { listGatherings, segmentKinds } from '../party-life/meetings.ts'
@@ -13,34 +13,37 @@ interface Words {
   en: string
 }
 
-/** The number that is opened: of an organisation with all below it, in a month (`2026-03`) or on a day of it. */
+/** Selects the figure to drill into: an organisation with its subordinates, and a month (`2026-03`) or a day in it. */
 export interface Asked {
   organisationId: string
   month: string
   day: string
 }
 
-/** A call that answers with what was counted, page by page. */
+/** An API call that lists the counted records, page by page. */
 export interface Records {
   operation: Operation
   params: Record<string, string>
   query: Record<string, unknown>
-  /** The number is the sum of this field over the rows; absent: each row is one. */
+  /** The figure is the sum of this field over the rows. If absent, each row counts as one. */
   adds?: string
 }
 
 export interface Measure {
-  /** Counted as things stand now, over a month, or over a day. */
+  /** Whether the measure is a current total or covers a month or a day. */
   span: 'now' | 'month' | 'day'
   words: Words
-  /** What stands behind the number: 12 场. */
+  /** The unit shown after the number, as in 12 场. */
   unit: Words
-  /** What is counted and what is not, one sentence. */
+  /** The measure's definition, in one sentence. */
   means: Words
   lists: (asked: Asked) => Records
 }
 
-/** Opens an operation that lists what an organisation and those below it have. @param adds see `Records` */
+/**
+ * Builds a measure's `lists` function from an operation that lists the records of an organisation and its subordinates.
+ * @param adds see `Records`
+ */
 const opening =
   <O extends Operation>(operation: O) =>
   (query: (asked: Asked) => QueryIn<O>, adds?: string) =>
@@ -78,7 +81,7 @@ const ofKinds = (): Record<`held.${Kind}`, Measure> =>
     ]),
   ) as Record<`held.${Kind}`, Measure>
 
-/** A function, so that a page which asks for no measure is not sent them (web/vite.config.ts). */
+/** A function call, so that the bundler can drop the measures from pages that do not use them (web/vite.config.ts). */
 const declare = <Name extends string>(declared: Record<Name, Measure>) => declared
 const namesOf = <Name extends string>(declared: Record<Name, Measure>) => Object.keys(declared) as Name[]
 
@@ -194,10 +197,10 @@ export const measures = declare({
 export type MeasureName = keyof typeof measures
 export const measureNames = namesOf(measures)
 
-/** A measure whose name is also the `view` of the list that opens it. */
+/** A measure whose name is also the `view` parameter of its drill-down list. */
 type Viewed = Pick<Measure, 'words' | 'means'>
 
-/** What is counted of every procedure; `listCases` opens it. */
+/** Measures for every procedure. `listCases` lists the cases behind them. */
 export const caseMeasures = {
   open: {
     words: { zh: '在办', en: 'In hand' },
@@ -257,7 +260,7 @@ export type ReportMeasure = keyof typeof reportMeasures
 export const caseMeasureNames = Object.keys(caseMeasures) as CaseMeasure[]
 export const reportMeasureNames = Object.keys(reportMeasures) as ReportMeasure[]
 
-/** Procedures whose numbers stand in one line, in the order of the lines. A procedure that is not named here has a line of its own after them. */
+/** Groups of procedures whose figures are summed in one row, in display order. Each unlisted procedure gets its own row after these. */
 export const systems: readonly { code: string; words: Words; kinds: readonly string[] }[] = [
   {
     code: 'services',

@@ -1,8 +1,8 @@
 /**
- * Two people changed the same thing without seeing each other. Pure, the same on the phone and on the server.
+ * Three-way merge of concurrent edits. These pure functions run on both the phone and the server.
  *
- * Different fields: both hold. The same field: what is on record stays, and the other value goes to a person to decide; nothing is
- * dropped silently. Words about who was there have an order of their own: whoever was seen in the room was there.
+ * Changes to different fields both apply. If both sides changed one field, the stored value stays and the other becomes a conflict for a
+ * person to resolve; nothing is dropped silently. Attendance has its own precedence: being seen in the room wins.
  */
 import type { z } from 'zod'
 import type { AttendanceInput } from '../party-life/attendance.ts'
@@ -11,18 +11,18 @@ import type { attendanceStates } from '../party-life/meetings.ts'
 export type Fields = Readonly<Record<string, unknown>>
 
 export interface Merged {
-  /** What is to be written. */
+  /** The merged values to write. */
   fields: Record<string, unknown>
-  /** Fields that others changed meanwhile and that were taken over. */
+  /** Fields that only the other side changed; its values were adopted. */
   taken: string[]
-  /** Fields changed on both sides: theirs stays. */
+  /** Fields that both sides changed; the stored value (`theirs`) is kept. */
   conflicts: { field: string; mine: unknown; theirs: unknown }[]
 }
 
 /**
  * Merges field by field.
- * @param base what I saw before I changed it; undefined when I saw nothing
- * @param theirs what is on record now
+ * @param base the values that the author saw before editing; undefined if there were none
+ * @param theirs the currently stored values
  */
 export function merge(base: Fields | undefined, mine: Fields, theirs: Fields): Merged {
   const merged: Merged = { fields: {}, taken: [], conflicts: [] }
@@ -44,11 +44,11 @@ export function merge(base: Fields | undefined, mine: Fields, theirs: Fields): M
 
 const moment = /^\d{4}-\d\d-\d\dT\d\d:\d\d(:\d\d(\.\d+)?)?(Z|[+-]\d\d:\d\d)$/
 
-/** People write minutes, and a phone's clock is corrected by seconds: between two such moments there is nothing to decide. */
+/** Times less than a minute apart are not a conflict: users enter minutes, and clock correction shifts them by seconds. */
 const withinAMinute = (a: unknown, b: unknown): boolean =>
   typeof a === 'string' && typeof b === 'string' && moment.test(a) && moment.test(b) && Math.abs(Date.parse(a) - Date.parse(b)) < 60_000
 
-/** Do two values say the same? A moment may be written in two time zones; nothing is like null. */
+/** Compares two values deeply. Timestamps are equal across time zones, and undefined equals null. */
 export function same(a: unknown, b: unknown): boolean {
   const [one, other] = [a ?? null, b ?? null]
   if (Object.is(one, other)) return true
@@ -65,7 +65,7 @@ export function same(a: unknown, b: unknown): boolean {
 export type Mark = z.input<typeof AttendanceInput>
 export type Seen = Pick<Mark, 'memberId' | 'state'>
 
-/** How strongly a word says that somebody was there: seen in the room, joined online, leave, not there, nothing said. */
+/** Precedence of attendance states in a merge; the higher number wins. */
 const strength: Record<(typeof attendanceStates)[number], number> = {
   PRESENT_ONSITE: 5,
   PRESENT_ONLINE: 4,
@@ -76,10 +76,10 @@ const strength: Record<(typeof attendanceStates)[number], number> = {
 }
 
 /**
- * Merges words about who was there. A mark holds when its author saw what is on record, or when it says more than what is; otherwise
- * what others said meanwhile stays.
- * @param base the states the author saw before marking
- * @returns the marks that hold, and the members for whom another word stays
+ * Merges attendance marks. A mark applies if its author saw the stored state, or if it has higher precedence. Otherwise the stored state is
+ * kept.
+ * @param base the states that the author saw before marking
+ * @returns `hold`: the marks to apply; `stay`: the members whose stored state is kept
  */
 export function mergeMarks(
   base: readonly Seen[] | undefined,
@@ -92,7 +92,7 @@ export function mergeMarks(
   const stay: string[] = []
   for (const mark of mine) {
     const said = now.get(mark.memberId)
-    // Somebody not on the roster is left to the operation, which says so.
+    // Pass on a member who is not on the roster, so that the operation reports the error.
     if (said === undefined || said === before.get(mark.memberId) || said === mark.state || strength[mark.state] > strength[said])
       hold.push(mark)
     else stay.push(mark.memberId)

@@ -1,4 +1,4 @@
-/** The inbox: told in time, never by night, one digest a day, mutable. */
+/** The notification inbox and its channels. Users get one digest a day, nothing at night, and can mute kinds of notification. */
 import { z } from 'zod'
 import { operation } from '../operation.ts'
 import { Done, Id, idParams, Moment, page, PageQuery, Sentence, text } from '../schemas.ts'
@@ -20,10 +20,10 @@ export const listNotifications = operation({
   id: 'notifications.listNotifications',
   method: 'GET',
   path: '/me/notifications',
-  summary: { zh: '我的通知', en: 'My notifications' },
+  summary: { zh: '查询本人通知', en: 'List my notifications' },
   access: { self: true },
   query: PageQuery.extend({
-    /** Only what asks to act: their kinds are named `module.to…`, and they go when it is done. */
+    /** Only notifications that need an action. Their kinds are named `module.to…`, and they disappear once the action is done. */
     asking: z.enum(['true', 'false']).default('false'),
   }),
   returns: page(Notification).extend({ unread: z.int() }),
@@ -33,7 +33,7 @@ export const readNotification = operation({
   id: 'notifications.readNotification',
   method: 'PUT',
   path: '/me/notifications/:notificationId/read',
-  summary: { zh: '标为已读', en: 'Mark as read' },
+  summary: { zh: '将通知标为已读', en: 'Mark a notification as read' },
   offline: true,
   access: { self: true },
   params: idParams('notificationId'),
@@ -47,7 +47,7 @@ export const getNotificationChoices = operation({
   id: 'notifications.getNotificationChoices',
   method: 'GET',
   path: '/me/notification-choices',
-  summary: { zh: '我的提醒设置', en: 'My reminder settings' },
+  summary: { zh: '查询本人提醒设置', en: 'Get my reminder settings' },
   access: { self: true },
   returns: NotificationChoices,
 })
@@ -62,16 +62,16 @@ export const putNotificationChoices = operation({
   returns: NotificationChoices,
 })
 
-/** Ways in which the daily digest leaves the app. Each says only that there is something; what it is stands behind the sign-in. */
+/** Delivery channels of the daily digest. A message only says that there is news; reading it requires signing in. */
 export const Channels = z.object({
   /** Public key of the platform for Web Push (VAPID), base64url. */
   pushKey: z.string(),
-  /** This device is told by Web Push. */
+  /** True if Web Push is enabled on this device. */
   push: z.boolean(),
   sms: z.boolean(),
-  /** The text messages sent last, newest first. */
+  /** The latest text messages, newest first. */
   messages: z.array(z.object({ id: Id, at: Moment, text: z.string() })),
-  /** In the demo nothing is handed to an operator: the messages are only shown here. */
+  /** True in the demo, where messages are only shown here and not sent to a carrier. */
   onlyShown: z.boolean(),
 })
 
@@ -79,7 +79,7 @@ export const getChannels = operation({
   id: 'notifications.getChannels',
   method: 'GET',
   path: '/me/channels',
-  summary: { zh: '提醒从哪里发给我', en: 'How the digest reaches me' },
+  summary: { zh: '查询本人提醒渠道', en: 'Get my notification channels' },
   access: { self: true },
   returns: Channels,
 })
@@ -88,14 +88,14 @@ export const putSms = operation({
   id: 'notifications.putSms',
   method: 'PUT',
   path: '/me/channels/sms',
-  summary: { zh: '打开或关掉短信提醒', en: 'Text messages on or off' },
+  summary: { zh: '开启或关闭短信提醒', en: 'Enable or disable SMS reminders' },
   access: { self: true },
   body: z.strictObject({ on: z.boolean() }),
   returns: Done,
   fails: ['NOT_IN_THIS_ZONE'],
 })
 
-/** What the browser gives when it subscribes. */
+/** The browser's Web Push subscription. */
 export const PushSubscription = z.strictObject({
   endpoint: z.url({ protocol: /^https$/, error: '需要浏览器给出的推送地址 / must be the address the browser gave' }).max(1000),
   keys: z.strictObject({ p256dh: text(200).regex(/^[\w-]+={0,2}$/), auth: text(100).regex(/^[\w-]+={0,2}$/) }),
@@ -105,7 +105,7 @@ export const putPush = operation({
   id: 'notifications.putPush',
   method: 'PUT',
   path: '/me/channels/push',
-  summary: { zh: '在这台设备上打开推送', en: 'Web Push on this device on' },
+  summary: { zh: '开启本机推送', en: 'Enable Web Push on this device' },
   access: { self: true },
   body: PushSubscription,
   returns: Done,
@@ -116,7 +116,7 @@ export const removePush = operation({
   id: 'notifications.removePush',
   method: 'DELETE',
   path: '/me/channels/push',
-  summary: { zh: '在这台设备上关掉推送', en: 'Web Push on this device off' },
+  summary: { zh: '关闭本机推送', en: 'Disable Web Push on this device' },
   access: { self: true },
   returns: Done,
 })

@@ -1,4 +1,4 @@
-/** The overview: rollups per organisation × month kept by a projection, and the live stream of what just happened. */
+/** The overview: rollups per organisation and month, maintained by a projection, and the live activity feed. */
 import { z } from 'zod'
 import { caseMeasureNames, type MeasureName, measureNames, reportMeasureNames } from './measures.ts'
 import { operation } from '../operation.ts'
@@ -6,8 +6,8 @@ import { organisationKinds } from '../directory/organisations.ts'
 import { Day, Id, idParams, Moment, Month, Sentence } from '../schemas.ts'
 
 /**
- * Numbers of one organisation and everything below it, by measure: as things stand now, of the month asked for, and of today.
- * Members working away are suppressed (null) below 5, outside the own branch.
+ * Figures of an organisation and its subordinates by measure: current totals, the requested month and today. Outside the caller's own
+ * branch, a floating-member count below 5 is suppressed (null).
  */
 export const Measures = z.object({
   ...(Object.fromEntries(measureNames.map((name) => [name, z.int()])) as Record<MeasureName, z.ZodInt>),
@@ -21,7 +21,7 @@ export const OverviewChild = z.object({
   kind: z.enum(organisationKinds),
   areaCode: z.string(),
   children: z.int(),
-  /** It has been dissolved; what it did before counts on. */
+  /** True if the organisation is dissolved. Its earlier activity still counts. */
   ended: z.boolean(),
   measures: Measures,
 })
@@ -36,7 +36,7 @@ export const Overview = z.object({
   trail: z.array(z.object({ id: Id, name: z.string() })),
   measures: Measures,
   children: z.array(OverviewChild),
-  /** The twelve months up to this one, `YYYY-MM`, oldest first; they may begin before what can be asked for. */
+  /** The twelve months up to `month`, as `YYYY-MM`, oldest first. They may start before the earliest month that can be requested. */
   series: z.array(z.object({ month: z.string(), gatherings: z.int(), present: z.int(), dutiesMet: z.int(), dutiesMissed: z.int() })),
   /** The same figures of the month before, up to the same day of the month; null for a month that is over. */
   sameDay: z.object({ day: Day, gatherings: z.int(), expected: z.int(), present: z.int(), dutiesMet: z.int(), duties: z.int() }).nullable(),
@@ -54,7 +54,7 @@ export const getOverview = operation({
   id: 'overview.getOverview',
   method: 'GET',
   path: '/organisations/:organisationId/overview',
-  summary: { zh: '总览：本级和下一级', en: 'Overview of an organisation and its children' },
+  summary: { zh: '查询本级和下一级的总览', en: 'Get the overview of an organisation and its direct subordinates' },
   access: { may: 'read:overview', within: 'organisationId', expect: viewers },
   params: idParams('organisationId'),
   query: z.strictObject({ month: Month.optional() }),
@@ -63,18 +63,18 @@ export const getOverview = operation({
 })
 
 const CaseFigures = z.record(z.enum(caseMeasureNames), z.int())
-/** Null: a small number of a township or village, or one from which a small number would follow. */
+/** Null marks a suppressed figure: a small count for a township or village, or a count from which a small one could be derived. */
 const ReportFigures = z.record(z.enum(reportMeasureNames), z.int().nullable())
 
 const Named = z.object({ code: z.string(), words: Sentence, figures: CaseFigures })
-/** A line of figures, and the procedures that it adds up. Its code is the `system` of `listCases`. */
+/** One row of figures, with the procedures that it sums. Its code is the `system` parameter of `listCases`. */
 export const SystemFigures = Named.extend({ kinds: z.array(Named) })
 
 export const countCases = operation({
   id: 'overview.countCases',
   method: 'GET',
   path: '/organisations/:organisationId/cases-counted',
-  summary: { zh: '本单位和下级的办件数、随手拍数', en: 'How many cases and reports an office and those below it have' },
+  summary: { zh: '统计本单位及下级的办件数、随手拍数', en: 'Count the cases and reports of an office and its subordinates' },
   access: {
     may: 'take:case',
     within: 'organisationId',
@@ -88,16 +88,19 @@ export const countCases = operation({
   },
   params: idParams('organisationId'),
   returns: z.object({
-    /** Those in which anything is counted, or which name it. Counted is what was received here and below; at a department, what it had a hand in. */
+    /**
+     * The systems that have a count or that name this office. Counts cover cases received here and below; for a department, the cases it
+     * worked on.
+     */
     systems: z.array(SystemFigures),
-    /** Null where it has nothing to do with them. `opens`: the reader may list what was counted. */
+    /** Null if the office does not handle reports. `opens` is true if the caller may list the counted reports. */
     reports: z.object({ figures: ReportFigures, opens: z.boolean() }).nullable(),
   }),
 })
 
 /**
- * Where the organisation or office leads an area, the figures are those of the area: party organisations and government offices together, and residents'
- * reports. Elsewhere they are those of its own tree, and `area` and `reports` are null.
+ * If the organisation or office leads an area, the figures cover the area: party organisations, government offices and residents' reports.
+ * Otherwise they cover its own subtree, and `area` and `reports` are null.
  */
 const OfPlace = z.object({
   organisationId: Id,
@@ -106,18 +109,18 @@ const OfPlace = z.object({
   reports: ReportFigures.nullable(),
 })
 
-/** By the code of the system; those in which nothing is counted are left out. */
+/** Figures by system code. Systems without a count are omitted. */
 const BySystem = z.record(z.string(), CaseFigures)
 
 export const Governance = OfPlace.extend({
   month: Month,
   trail: Overview.shape.trail,
   systems: z.array(SystemFigures),
-  /** The part that lies in the reader's own tree: `listCases` opens it. */
+  /** The part within the caller's own subtree, which `listCases` can list. */
   own: BySystem,
-  /** The reader may list the reports that were counted. */
+  /** True if the caller may list the counted reports. */
   opensReports: z.boolean(),
-  /** In the order of their areas, never of their numbers. */
+  /** Sorted by area, never ranked by figures. */
   below: z.array(OfPlace.extend({ systems: BySystem })),
   asOf: Overview.shape.asOf,
 })
@@ -126,7 +129,7 @@ export const getGovernance = operation({
   id: 'overview.getGovernance',
   method: 'GET',
   path: '/organisations/:organisationId/governance',
-  summary: { zh: '治理和服务：本级和下一级的办件数、随手拍数', en: 'Governance and services: cases and reports here and one level down' },
+  summary: { zh: '查询本级和下一级的治理和服务数据', en: 'Get case and report figures for this level and the next' },
   access: { may: 'read:governance', within: 'organisationId', expect: { ...viewers, AGENCY_HEAD: ['own', 'child'] } },
   params: idParams('organisationId'),
   returns: Governance,
@@ -148,19 +151,22 @@ export const listHappenings = operation({
   id: 'overview.listHappenings',
   method: 'GET',
   path: '/organisations/:organisationId/happenings',
-  summary: { zh: '刚刚发生的事', en: 'What just happened' },
+  summary: { zh: '查询最新动态', en: 'List recent activity' },
   access: { may: 'read:overview', within: 'organisationId', expect: viewers },
   params: idParams('organisationId'),
   query: z.strictObject({ limit: z.coerce.number().int().min(1).max(100).default(30) }),
   returns: z.object({ items: z.array(Happening) }),
 })
 
-/** Each event is named `happening` and carries one; it comes after the rollups have moved, so who reads again sees the new numbers. */
+/**
+ * Each server-sent event is named `happening` and carries one item. It is sent after the rollups are updated, so a refetch sees the new
+ * figures.
+ */
 export const followHappenings = operation({
   id: 'overview.followHappenings',
   method: 'GET',
   path: '/organisations/:organisationId/happenings/stream',
-  summary: { zh: '刚刚发生的事，实时（断线后从 Last-Event-ID 续传）', en: 'What just happened, live; resumes at Last-Event-ID' },
+  summary: { zh: '订阅实时动态（支持 Last-Event-ID 续传）', en: 'Stream live activity, resumable with Last-Event-ID' },
   access: { may: 'read:overview', within: 'organisationId', expect: viewers },
   params: idParams('organisationId'),
   stream: true,

@@ -1,6 +1,6 @@
 /**
- * Hand-over without a network: what a person did, signed by their device and sealed to the platform, carried by anybody to where there is
- * a network. JSON → DEFLATE → JWS (ES256, RFC 7515) → JWE (ECDH-ES+A256KW, A256GCM, `zip: DEF`, RFC 7516), compact.
+ * Offline packages: a user's offline commands, signed by their device and encrypted for the platform, which any other user can carry to a
+ * network. Format: JSON → DEFLATE → JWS (ES256, RFC 7515) → JWE (ECDH-ES+A256KW, A256GCM, `zip: DEF`, RFC 7516), compact.
  */
 import { z } from 'zod'
 import { operation } from '../operation.ts'
@@ -11,18 +11,18 @@ import { Done, Id, idParams, line, Moment } from '../schemas.ts'
 const Coordinate = z.string().regex(/^[\w-]{43}$/, '需要 43 个字符的 base64url 坐标 / must be a base64url coordinate of 43 characters')
 /** A public key on P-256 (RFC 7517). */
 export const EcKey = z.strictObject({ kty: z.literal('EC'), crv: z.literal('P-256'), x: Coordinate, y: Coordinate })
-/** With its thumbprint (RFC 7638). */
+/** A public key with its thumbprint (RFC 7638) as `kid`. */
 const NamedKey = z.object({ ...EcKey.shape, kid: z.string() })
 
-/** `typ` of the signature and of the receipt, so that one can never be taken for the other. */
+/** Distinct JWS `typ` values, so that a package, a file and a receipt cannot be confused. */
 export const packageType = 'yigongli-package+jws'
 export const packedFileType = 'yigongli-file+jws'
 export const receiptType = 'yigongli-receipt+jws'
 
-/** Acts in one package at most; the rest goes into the next. */
+/** Maximum offline commands per package. The rest go into the next package. */
 export const mostActs = 200
 
-/** What is signed. The device's clock made `madeAt`; it orders packages for people and decides nothing. */
+/** The signed payload. `madeAt` comes from the device's clock and is used only for display order. */
 export const PackageContent = z.strictObject({
   packageId: Id,
   accountId: Id,
@@ -33,11 +33,11 @@ export const PackageContent = z.strictObject({
     .max(mostActs),
 })
 
-/** What a receipt says, signed by the platform: which acts have arrived. Nothing of what they were, since the carrier sees it. */
+/** The payload of a receipt, signed by the platform. It lists only command ids and no content, because the carrier can read it. */
 export const ReceiptContent = z.object({
   packageId: Id,
   receivedAt: Moment,
-  /** Ids of the acts that are on record, or whose refusal is. */
+  /** Ids of the commands whose result, applied or rejected, is stored. */
   actIds: z.array(Id),
 })
 
@@ -45,13 +45,13 @@ export const getPackageKeys = operation({
   id: 'packages.getPackageKeys',
   method: 'GET',
   path: '/package-keys',
-  summary: { zh: '交接包用的平台公钥', en: 'Public keys for packages carried by hand' },
+  summary: { zh: '获取交接包用的平台公钥', en: "Get the platform's public keys for offline packages" },
   access: { self: true },
-  /** `seal` is sealed to; a receipt signed by any of `receipts` counts. */
+  /** `seal` is the encryption key. A receipt is valid if any key in `receipts` signed it. */
   returns: z.object({ seal: NamedKey, receipts: z.array(NamedKey) }),
 })
 
-/** The key stays in the device and cannot be taken out; it counts as long as this session does. */
+/** The private key cannot be exported from the device. The registration lasts as long as the session. */
 export const putDeviceKey = operation({
   id: 'packages.putDeviceKey',
   method: 'PUT',
@@ -69,26 +69,28 @@ export const Delivered = z.object({
   packageId: Id,
   receivedAt: Moment,
   acts: z.int(),
-  /** So many of them were refused; why, only their author is told. */
+  /** Number of rejected commands. Only their author sees the reasons. */
   refused: z.int(),
-  /** It had been delivered before, by whomever; nothing was done now. */
+  /** True if any carrier had already delivered the package, so nothing was applied now. */
   repeated: z.boolean(),
   /** A compact JWS over ReceiptContent, for the author's phone. */
   receipt: z.string(),
 })
 
 /**
- * `keptAt`: since when a station node has had it. It counts in a session of the author alone, who could do the same by hand: then what was kept before the
- * session of its key ended is still done.
+ * `keptAt` is when a station node stored the package. A package stored before its key's session ended is still applied. The value is
+ * trusted only in the author's own session, since the author could repeat the commands by hand.
  */
 const Kept = z.strictObject({ keptAt: Moment.optional() })
 
-/** Anybody may carry one. What it holds is done in the name of its author; who carries it learns how many acts there were, and how many were refused. */
+/**
+ * Any user can deliver a package. Its commands run as their author; the carrier learns only how many there were and how many were rejected.
+ */
 export const putPackage = operation({
   id: 'packages.putPackage',
   method: 'PUT',
   path: '/packages/:packageId',
-  summary: { zh: '送达交接包', en: 'Deliver a package carried by hand' },
+  summary: { zh: '送达交接包', en: 'Deliver an offline package' },
   access: { self: true },
   params: idParams('packageId'),
   query: Kept,
@@ -97,18 +99,20 @@ export const putPackage = operation({
   fails: ['PACKAGE_FOR_ANOTHER', 'PACKAGE_DAMAGED', 'PACKAGE_KEY_UNKNOWN', 'PACKAGE_SESSION_ENDED', 'PACKAGE_CONTENT', 'ID_TAKEN'],
 })
 
-/** What the signature of a file says of it in its protected header, beside `alg`, `kid` and `typ`. */
+/** A file's fields in the JWS protected header, besides `alg`, `kid` and `typ`. */
 export const PackedFile = z.object({ fileId: Id, name: line(120) })
 
-/** A file of 20 MiB, twice in base64url. */
+/** The size of a 20 MiB file after two rounds of base64url encoding. */
 export const mostSealedBytes = 36 * 1024 * 1024
 
-/** The body is the file's bytes → JWS → JWE, as of a package but not deflated. It becomes its author's file, as by `files.putFile`. */
+/**
+ * The body is the file's bytes → JWS → JWE, like a package but not compressed. The file is stored for its author, as with `files.putFile`.
+ */
 export const putPackedFile = operation({
   id: 'packages.putPackedFile',
   method: 'PUT',
   path: '/packed-files/:fileId',
-  summary: { zh: '送达交接包里提到的文件', en: 'Deliver a file that a package names' },
+  summary: { zh: '送达交接包引用的文件', en: 'Deliver a file that a package refers to' },
   access: { self: true },
   params: idParams('fileId'),
   query: Kept,

@@ -8,7 +8,6 @@ import { registerReading } from '../directory/registers.ts'
 import { vocabulary } from '../vocabulary.ts'
 import { Day, Done, Id, idParams, line, Moment, Sentence } from '../schemas.ts'
 
-/** 会议通知, 签到表, 会议记录, 决议摘录. */
 export const paperKinds = vocabulary({
   NOTICE: { zh: '会议通知', en: 'Notice' },
   SIGN_IN_SHEET: { zh: '签到表', en: 'Sign-in sheet' },
@@ -20,12 +19,15 @@ export const yearbookStates = ['WAITING', 'WORKING', 'READY', 'FAILED'] as const
 
 const Year = z.coerce.number().int().min(1990, '年份应在 1990 到 2199 之间 / between 1990 and 2199').max(2199)
 
-/** Answers with a PDF. Reasons of leave stand in it only for those who keep the record. */
+/** Returns a PDF. Leave reasons are included only for callers who manage the record. */
 export const getPaper = operation({
   id: 'papers.getPaper',
   method: 'GET',
   path: '/organisations/:organisationId/gatherings/:gatheringId/paper',
-  summary: { zh: '会议通知、签到表、会议记录或决议摘录（A4 PDF）', en: 'Notice, sign-in sheet, minutes or resolutions as an A4 PDF' },
+  summary: {
+    zh: '下载会议通知、签到表、会议记录或决议摘录（A4 PDF）',
+    en: 'Download a notice, sign-in sheet, minutes or resolutions (A4 PDF)',
+  },
   access: { may: 'read:gathering', within: 'organisationId', expect: gatheringReaders },
   params: idParams('organisationId', 'gatheringId'),
   query: z.strictObject({ kind: z.enum(paperKinds).default('MINUTES') }),
@@ -33,15 +35,14 @@ export const getPaper = operation({
   fails: ['NOT_FOUND', 'NOTHING_ON_RECORD', 'BUSY'],
 })
 
-/** This year unless told. */
+/** Default: the current year. */
 const ofYear = z.strictObject({ year: Year.optional() })
 
-/** Answers with an Excel workbook. */
 export const getGatheringLedger = operation({
   id: 'papers.getGatheringLedger',
   method: 'GET',
   path: '/organisations/:organisationId/gathering-ledger',
-  summary: { zh: '一年的会议和活动台账（Excel）', en: 'The ledger of gatherings of a year as Excel' },
+  summary: { zh: '导出年度会议和活动台账（Excel）', en: "Export a year's gathering ledger (Excel)" },
   access: { may: 'read:gathering', within: 'organisationId', expect: gatheringReaders },
   params: idParams('organisationId'),
   query: ofYear,
@@ -49,12 +50,11 @@ export const getGatheringLedger = operation({
   fails: ['TOO_MANY_RECORDS', 'BUSY'],
 })
 
-/** Answers with an Excel workbook. */
 export const getDutyLedger = operation({
   id: 'papers.getDutyLedger',
   method: 'GET',
   path: '/organisations/:organisationId/duty-ledger',
-  summary: { zh: '一年的应办事项台账（Excel）', en: 'The ledger of duties of a year as Excel' },
+  summary: { zh: '导出年度应办事项台账（Excel）', en: "Export a year's duty ledger (Excel)" },
   access: { may: 'read:duty', within: 'organisationId', expect: dutyReaders },
   params: idParams('organisationId'),
   /** `own`: each duty of this organisation; `below`: one row for each organisation below it. */
@@ -63,12 +63,12 @@ export const getDutyLedger = operation({
   fails: ['TOO_MANY_RECORDS', 'BUSY'],
 })
 
-/** Answers with an Excel workbook: a register as it stands, in the columns in which a sheet is taken in again. */
+/** Returns the current register as a workbook whose columns can be imported again. */
 export const getRegisterBook = operation({
   id: 'papers.getRegisterBook',
   method: 'GET',
   path: '/organisations/:organisationId/registers/:register/book',
-  summary: { zh: '名册（Excel）', en: 'A register as Excel' },
+  summary: { zh: '导出名册（Excel）', en: 'Export a register (Excel)' },
   access: registerReading,
   params: idParams('organisationId').extend({ register: z.string().max(60) }),
   returns: z.unknown(),
@@ -77,47 +77,46 @@ export const getRegisterBook = operation({
 
 const registrationPath = '/organisations/:organisationId/floating/:registrationId' as const
 
-/** A signed copy of the pass on A4, for somebody without a phone; the same id again is the same copy. Answers with a PDF. */
+/** Returns a signed copy of the pass as an A4 PDF, for a member without a phone. The same id returns the same copy. */
 export const printPass = operation({
   id: 'papers.printPass',
   method: 'PUT',
   path: `${registrationPath}/paper-copies/:copyId`,
-  summary: { zh: '打印纸质活动证（二维码与手机上的一样可核验）', en: 'Print the pass, with a code that verifies as on a phone' },
+  summary: { zh: '打印纸质活动证（含可核验的二维码）', en: 'Print a pass with a verifiable QR code' },
   access: { may: 'write:floating', within: 'organisationId', side: 'HOME', expect: floatingWriters },
   params: idParams('organisationId', 'registrationId', 'copyId'),
   returns: z.unknown(),
   fails: ['NOT_FOUND', 'WRONG_STATE', 'ID_TAKEN', 'ISSUER_KEY_NEEDED', 'BUSY'],
 })
 
-/** 党员证明信 for a short absence. Answers with a PDF. */
+/** Returns the letter of membership (党员证明信) for a short absence, as a PDF. */
 export const getLetter = operation({
   id: 'papers.getLetter',
   method: 'GET',
   path: `${registrationPath}/letter`,
-  summary: { zh: '党员证明信', en: 'Letter of membership' },
+  summary: { zh: '下载党员证明信', en: 'Download a letter of membership' },
   access: { may: 'write:floating', within: 'organisationId', side: 'HOME', expect: floatingWriters },
   params: idParams('organisationId', 'registrationId'),
   returns: z.unknown(),
   fails: ['NOT_FOUND', 'BUSY'],
 })
 
-/** The letter that the branch has written for the caller's own absence. Answers with a PDF. */
+/** Returns the letter that the branch issued for the caller's absence, as a PDF. */
 export const getMyLetter = operation({
   id: 'papers.getMyLetter',
   method: 'GET',
   path: '/me/floating/letter',
-  summary: { zh: '我的党员证明信', en: 'My own letter of membership' },
+  summary: { zh: '下载本人的党员证明信', en: 'Download my letter of membership' },
   access: { self: true },
   returns: z.unknown(),
   fails: ['NOT_FOUND', 'BUSY'],
 })
 
-/** Answers with an Excel workbook. */
 export const getFloatingList = operation({
   id: 'papers.getFloatingList',
   method: 'GET',
   path: '/organisations/:organisationId/floating-list',
-  summary: { zh: '流动党员名册（Excel）', en: 'The list of floating members as Excel' },
+  summary: { zh: '导出流动党员名册（Excel）', en: 'Export the list of floating members (Excel)' },
   access: { may: 'read:floating', within: 'organisationId', expect: floatingReaders },
   params: idParams('organisationId'),
   query: z.strictObject({ side: z.enum(['OUT', 'IN']).default('OUT') }),
@@ -131,10 +130,10 @@ export const Yearbook = z.object({
   year: z.int(),
   form: z.enum(yearbookForms),
   state: z.enum(yearbookStates),
-  /** Records written into it so far, and in all; 0 of 0 before it has begun. */
+  /** Records processed so far, and in total. Both are 0 before the job starts. */
   done: z.int(),
   total: z.int(),
-  /** Of the finished file. */
+  /** Size and hash of the finished file. */
   bytes: z.int().nullable(),
   sha256: z.string().nullable(),
   /** Why it failed. */
@@ -150,7 +149,7 @@ export const putYearbook = operation({
   id: 'papers.putYearbook',
   method: 'PUT',
   path: yearbookPath,
-  summary: { zh: '编制一年的档案（PDF 一册，或 zip 全套）', en: 'Bind the archive of a year: one PDF, or everything in a zip' },
+  summary: { zh: '生成年度档案（PDF 合订本或 ZIP 全套）', en: "Generate a year's archive as one PDF or a complete ZIP" },
   access: { may: 'write:gathering', within: 'organisationId', afterEnd: true, expect: gatheringWriters },
   params: yearbookParams,
   body: z.strictObject({ year: z.int().min(1990).max(2199), form: z.enum(yearbookForms) }),
@@ -158,35 +157,35 @@ export const putYearbook = operation({
   fails: ['ID_TAKEN'],
 })
 
-/** Newest first; all who keep the records of the organisation share them. */
+/** Newest first. Shared by all officers who manage the organisation's records. */
 export const listYearbooks = operation({
   id: 'papers.listYearbooks',
   method: 'GET',
   path: '/organisations/:organisationId/yearbooks',
-  summary: { zh: '编制过的年度档案', en: 'Year archives that were asked for' },
+  summary: { zh: '查询年度档案列表', en: 'List the requested yearly archives' },
   access: { may: 'write:gathering', within: 'organisationId', expect: gatheringWriters },
   params: idParams('organisationId'),
   returns: z.object({ items: z.array(Yearbook) }),
 })
 
-/** Answers with the file, or the part of it that `Range` asks for. */
+/** Returns the file. Supports `Range`. */
 export const getYearbookFile = operation({
   id: 'papers.getYearbookFile',
   method: 'GET',
   path: `${yearbookPath}/content`,
-  summary: { zh: '下载年度档案', en: 'The finished archive of a year' },
+  summary: { zh: '下载年度档案', en: 'Download a yearly archive' },
   access: { may: 'write:gathering', within: 'organisationId', expect: gatheringWriters },
   params: yearbookParams,
   returns: z.unknown(),
   fails: ['NOT_FOUND', 'NOT_READY'],
 })
 
-/** Stops one that is not finished. */
+/** Also cancels an unfinished archive. */
 export const dropYearbook = operation({
   id: 'papers.dropYearbook',
   method: 'DELETE',
   path: yearbookPath,
-  summary: { zh: '取消编制，或从列表移除', en: 'Stop binding, or take it off the list' },
+  summary: { zh: '取消生成或移除年度档案', en: 'Cancel or remove a yearly archive' },
   access: { may: 'write:gathering', within: 'organisationId', afterEnd: true, expect: gatheringWriters },
   params: yearbookParams,
   returns: Done,
@@ -194,32 +193,32 @@ export const dropYearbook = operation({
 
 export const Feed = z.object({
   id: Id,
-  /** Whose calendar: null is one's own, otherwise that of an organisation. */
+  /** The organisation whose calendar this is; null for the caller's personal calendar. */
   organisationId: Id.nullable(),
   organisationName: z.string(),
   label: z.string(),
   createdAt: Moment,
-  /** When a calendar program last asked, to the day. */
+  /** The day on which a calendar client last fetched the feed. */
   readOn: Day.nullable(),
 })
 
-/** The secret part of the address; made by the device, so that the platform never has to say it again: it keeps the hash only. */
+/** The secret part of the URL. The device generates it, so the server never has to return it later and stores only its hash. */
 const Token = z.string().regex(/^[A-Za-z0-9_-]{43}$/, '需要 32 个随机字节的 base64url / 32 random bytes as base64url')
 
 export const putFeed = operation({
   id: 'papers.putFeed',
   method: 'PUT',
   path: '/me/feeds/:feedId',
-  summary: { zh: '新建日历订阅（私有地址，可停用）', en: 'A calendar feed at a private address that can be revoked' },
+  summary: { zh: '新建日历订阅（私有地址，可停用）', en: 'Create a calendar feed with a private, revocable URL' },
   access: { self: true, fresh: true },
   params: idParams('feedId'),
   body: z.strictObject({
     token: Token,
     organisationId: Id.nullable().default(null),
-    /** Where it is used, so that it is found again: “我的手机”. */
+    /** A name by which the user recognises the feed, such as “我的手机”. */
     label: line(40),
   }),
-  /** The whole address. Said once: it cannot be asked for again. */
+  /** The full URL is returned only here and cannot be retrieved later. */
   returns: Feed.extend({ url: z.string() }),
   fails: ['NOT_FOUND', 'NOT_ALLOWED', 'ID_TAKEN', 'TOO_MANY_FEEDS'],
 })
@@ -228,7 +227,7 @@ export const listFeeds = operation({
   id: 'papers.listFeeds',
   method: 'GET',
   path: '/me/feeds',
-  summary: { zh: '我的日历订阅', en: 'My calendar feeds' },
+  summary: { zh: '查询本人的日历订阅', en: 'List my calendar feeds' },
   access: { self: true },
   returns: z.object({ items: z.array(Feed) }),
 })
@@ -244,13 +243,13 @@ export const revokeFeed = operation({
   fails: ['NOT_FOUND'],
 })
 
-/** Answers with iCalendar (RFC 5545): title, time and place, nothing about persons. Whoever has the address reads it, until it is revoked. */
+/** Returns iCalendar (RFC 5545) with title, time and place, and no personal data. The URL alone grants access until it is revoked. */
 export const readFeed = operation({
   id: 'papers.readFeed',
   method: 'GET',
   path: '/feeds/:token.ics',
   root: true,
-  summary: { zh: '日历订阅（iCalendar）', en: 'A calendar feed (iCalendar)' },
+  summary: { zh: '读取日历订阅（iCalendar）', en: 'Read a calendar feed (iCalendar)' },
   access: { public: true },
   params: z.strictObject({ token: Token }),
   returns: z.unknown(),

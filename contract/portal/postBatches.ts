@@ -66,7 +66,7 @@ export const listPostBatches = operation({
   id: 'identity.listPostBatches',
   method: 'GET',
   path: '/post-batches',
-  summary: { zh: '批量授岗的批次', en: 'Post batches in the caller’s scope, newest first' },
+  summary: { zh: '查询批量授岗批次', en: 'List the post batches in my scope, newest first' },
   access: proposers,
   query: PageQuery.extend({ q: line(60).optional(), state: z.enum(postBatchStates).optional() }),
   returns: page(PostBatch),
@@ -76,7 +76,7 @@ export const listPostProposals = operation({
   id: 'identity.listPostProposals',
   method: 'GET',
   path: '/post-proposals',
-  summary: { zh: '一个批次的授岗名单', en: 'The proposed posts of one batch' },
+  summary: { zh: '查询批次的授岗名单', en: "List a batch's proposed posts" },
   access: proposers,
   query: PageQuery.extend({ batchId: Id, q: line(60).optional(), state: z.enum(postProposalStates).optional() }),
   returns: page(PostProposal).extend({

@@ -12,7 +12,7 @@ export const grantPost = operation({
   summary: { zh: '授予岗位', en: 'Grant a post' },
   access: { may: 'grant:post', within: 'organisationId', fresh: true, expect: { SECURITY_ADMIN: ['own', 'child'] } },
   params: idParams('organisationId', 'postId'),
-  /** Who: by number and name, or whoever holds another post (`holderOf`), so that nobody types what is known. */
+  /** Identify the person by phone and name, or by a post that they already hold (`holderOf`), which avoids retyping. */
   body: z
     .strictObject({
       phone: Phone.optional(),
@@ -33,9 +33,9 @@ export const grantPost = operation({
 export const HeldPost = Post.extend({
   personName: z.string(),
   phoneMasked: z.string(),
-  /** The caller may end it; who may not asks the superior. */
+  /** True if the caller may end the post; otherwise they must ask the superior. */
   mayEnd: z.boolean(),
-  /** One of the 三员: it ends once a second person agrees. */
+  /** True for the three separate administrators (三员), whose posts end only with a second person's approval. */
   takesTwo: z.boolean(),
 })
 
@@ -44,8 +44,8 @@ export const putOffice = operation({
   method: 'PUT',
   path: '/organisations/:organisationId/offices/:memberId',
   summary: {
-    zh: '让登记在册的书记担任支部书记岗位（安全管理员授予后生效）',
-    en: 'Have the registered secretary given the post, by the security administrator',
+    zh: '为在册书记申请支部书记岗位（安全管理员授予后生效）',
+    en: 'Ask the security administrator to grant the registered secretary the post',
   },
   access: {
     may: 'change:organisation',
@@ -73,13 +73,16 @@ export const listPosts = operation({
   id: 'identity.listPosts',
   method: 'GET',
   path: '/organisations/:organisationId/posts',
-  summary: { zh: '一个党组织的现任岗位', en: 'Posts held at an organisation today' },
+  summary: { zh: '查询党组织的现任岗位', en: "List an organisation's current posts" },
   access: lookAfter,
   params: idParams('organisationId'),
   query: PageQuery,
   returns: page(HeldPost).extend({
     organisationName: z.string(),
-    /** Who is registered as the secretary of this branch and has no post for it yet; `asked`: a security administrator has been asked for it. */
+    /**
+     * The branch's registered secretary, if they have no post yet. `asked` is true if the post has been requested from a security
+     * administrator.
+     */
     secretary: z.object({ memberId: Id, name: z.string(), asked: z.boolean() }).nullable(),
   }),
 })
@@ -88,7 +91,7 @@ export const endPost = operation({
   id: 'identity.endPost',
   method: 'DELETE',
   path: '/organisations/:organisationId/posts/:postId',
-  summary: { zh: '结束岗位，立即生效', en: 'End a post, from this moment' },
+  summary: { zh: '结束岗位，立即生效', en: 'End a post immediately' },
   access: { ...lookAfter, fresh: true, afterEnd: true },
   params: idParams('organisationId', 'postId'),
   returns: Done,
@@ -99,7 +102,7 @@ export const findPostsOf = operation({
   id: 'identity.findPostsOf',
   method: 'POST',
   path: '/posts/of',
-  summary: { zh: '按手机号查一个人的岗位', en: 'Posts of the person with this number' },
+  summary: { zh: '按手机号查询人员的岗位', en: "Find a person's posts by phone number" },
   access: { may: 'grant:post', within: 'post', expect: { SECURITY_ADMIN: ['own', 'child'] } },
   body: z.strictObject({ phone: Phone }),
   returns: z.object({ items: z.array(HeldPost) }),
@@ -112,7 +115,7 @@ export const findPlaces = operation({
   id: 'identity.findPlaces',
   method: 'GET',
   path: '/posts/places',
-  summary: { zh: '查找授予岗位的党组织', en: 'Find the organisation where a post is to be given' },
+  summary: { zh: '查找授予岗位的党组织', en: 'Find an organisation at which to grant a post' },
   access: { may: 'grant:post', within: 'post', expect: { SECURITY_ADMIN: ['own', 'child'] } },
   query: z.strictObject({ q: line(40) }),
   returns: z.object({ items: z.array(Place) }),

@@ -1,7 +1,6 @@
 /**
- * Working without a network. An **act** is one thing a person did, written down on the device as a call of an ordinary operation and
- * sent when there is a network; its **receipt** says what became of it. The same act sent again, by whatever way, gives the same
- * receipt and does nothing.
+ * Offline sync. An **act** is an offline command: a call of an ordinary operation that the device queues and sends once it is online. Its
+ * **receipt** holds the outcome. Acts are idempotent: resending one by any route returns the same receipt and has no effect.
  */
 import { z } from 'zod'
 import {
@@ -18,9 +17,12 @@ import type { Fields } from './merge.ts'
 import { vocabulary } from '../vocabulary.ts'
 import { Day, Done, Id, idParams, Moment, Sentence } from '../schemas.ts'
 
-/** Whose version stays when two wrote the same. */
+/** The side to keep when resolving a conflict. */
 export const keeps = ['MINE', 'THEIRS'] as const
-/** `MERGED`: others changed other parts meanwhile, both hold · `CONFLICT`: a person decides · `REFUSED`: not done, the problem says why. */
+/**
+ * `MERGED`: other users changed other fields, and both changes apply. `CONFLICT`: a person must decide. `REFUSED`: not applied; `problem`
+ * gives the reason.
+ */
 export const outcomes = vocabulary({
   DONE: { zh: '已办好', en: 'Done' },
   MERGED: { zh: '已合到一起', en: 'Put together' },
@@ -29,17 +31,17 @@ export const outcomes = vocabulary({
 })
 
 export const Act = z.strictObject({
-  /** Id of an operation that may be done without a network. */
+  /** Id of an operation that is marked `offline`. */
   operation: z.string().max(80),
   params: z.record(z.string().max(40), z.string().max(80)).default({}),
   body: z.unknown().optional(),
-  /** What the person saw before changing it. */
+  /** The values that the user saw before editing, as the base of a merge. */
   base: z.unknown().optional(),
-  /** The post the person acted in; null: none. */
+  /** The post in which the user acted, if any. */
   postId: Id.nullable(),
-  /** Order on the device. */
+  /** Sequence number on the device. */
   seq: z.int().min(0),
-  /** What the device's clock said; moments named `at` and `deviceAt` in the body too. */
+  /** The time by the device's clock, as are the body's `at` and `deviceAt` fields. */
   deviceAt: Moment,
   /** Estimated milliseconds by which the platform's clock is ahead of the device's; null when never estimated. */
   offsetMs: z.int().min(-3_155_760_000_000).max(3_155_760_000_000).nullable(),
@@ -52,7 +54,7 @@ export const Receipt = z.object({
   /** By the device's clock, uncorrected. */
   deviceAt: Moment,
   receivedAt: Moment,
-  /** What became of it, where that is more than “done”. */
+  /** A message about the outcome, unless it is a plain success. */
   said: Sentence.nullable(),
   problem: z
     .object({ code: z.string(), status: z.int(), title: Sentence, fields: z.array(z.object({ path: z.string(), message: z.string() })) })
@@ -63,11 +65,11 @@ export const putAct = operation({
   id: 'sync.putAct',
   method: 'PUT',
   path: '/me/acts/:actId',
-  summary: { zh: '补送离线时做的一件事', en: 'Deliver something that was done without a network' },
+  summary: { zh: '提交离线操作', en: 'Submit an offline command' },
   access: { self: true },
   params: idParams('actId'),
   body: Act,
-  /** `answer`: what the operation answered, only the first time; `repeated`: it had arrived before and nothing was done. */
+  /** `answer` is the operation's response, returned only the first time. `repeated` is true for a duplicate, which has no effect. */
   returns: Receipt.extend({ repeated: z.boolean(), answer: z.unknown() }),
   fails: ['ID_TAKEN'],
 })
@@ -75,15 +77,15 @@ export const putAct = operation({
 export const Conflict = z.object({
   id: Id,
   organisationId: Id,
-  /** The record both sides changed, and what it is called. */
+  /** Id and title of the record that both sides changed. */
   recordId: Id,
   recordTitle: z.string(),
-  /** The field both sides changed; `attendance` for a word about who was there. */
+  /** The field that both sides changed; `attendance` for an attendance mark. */
   field: z.string(),
   fieldName: Sentence,
-  /** What came later, without having seen what is on record. */
+  /** The value that arrived later, from a user who had not seen the stored value. */
   mine: z.unknown(),
-  /** What is on record. */
+  /** The stored value. */
   theirs: z.unknown(),
   byName: z.string(),
   deviceAt: Moment,
@@ -94,7 +96,7 @@ export const listConflicts = operation({
   id: 'sync.listConflicts',
   method: 'GET',
   path: '/organisations/:organisationId/conflicts',
-  summary: { zh: '两边都改过、等记录人决定的地方', en: 'What two people changed and the recorder has to decide' },
+  summary: { zh: '查询待记录人处理的同步冲突', en: 'List the sync conflicts that the recorder must resolve' },
   access: { may: 'write:gathering', within: 'organisationId', expect: gatheringWriters },
   params: idParams('organisationId'),
   returns: z.object({ items: z.array(Conflict) }),
@@ -104,7 +106,7 @@ export const settleConflict = operation({
   id: 'sync.settleConflict',
   method: 'PUT',
   path: '/organisations/:organisationId/conflicts/:conflictId/settlement',
-  summary: { zh: '决定用哪一边的内容', en: 'Decide which of the two holds' },
+  summary: { zh: '处理同步冲突', en: 'Resolve a sync conflict' },
   access: { may: 'write:gathering', within: 'organisationId', afterEnd: true, expect: gatheringWriters },
   params: idParams('organisationId', 'conflictId'),
   body: z.strictObject({ keep: z.enum(keeps) }),
@@ -119,39 +121,42 @@ export const ShelfEntry = z.object({
   answer: z.unknown(),
 })
 
-/** What a phone keeps: answers to the very operations its pages ask, so that a page need not know whether there is a network. */
+/**
+ * Feeds the phone's offline cache (“shelf”). Entries are responses to the same operations that pages call, so pages work the same online
+ * and offline.
+ */
 export const getShelf = operation({
   id: 'sync.getShelf',
   method: 'GET',
   path: '/me/shelf',
-  summary: { zh: '本机该保存的内容，自上次以来的变化', en: 'What this device should keep, as changed since a cursor' },
+  summary: { zh: '增量获取本机离线数据', en: "Get the changes to this device's offline cache since a cursor" },
   access: { self: true },
   query: z.strictObject({
-    /** The cursor of the last page that was kept; without it everything is sent. */
+    /** Cursor of the last page that the device stored. Omit it to get everything. */
     since: z.string().max(4000).optional(),
   }),
   returns: z.object({
-    /** The post it is for; what was kept for posts no longer held is to be removed. */
+    /** The post that the data is for. The device must delete cached data of posts that the user no longer holds. */
     postId: Id.nullable(),
     entries: z.array(ShelfEntry),
-    /** Short keys of all that may be kept; the rest is to be removed. Null: nothing need be removed. */
+    /** Short keys of all entries that the device may keep; it must delete the rest. Null if nothing needs deleting. */
     held: z.array(z.string()).nullable(),
     cursor: z.string(),
-    /** Ask again at once with the new cursor. */
+    /** True if the device should immediately request the next page with the new cursor. */
     more: z.boolean(),
-    /** The days between which gatherings are kept. */
+    /** The date range of the cached gatherings. */
     from: Day,
     until: Day,
   }),
 })
 
-/** Names one question: the operation and where it is asked, whatever the order of its parts. */
+/** Builds the cache key of a request from its operation and parameters, regardless of their order. */
 export function keyOf({ operation: id, params = {}, query = {} }: { operation: string; params?: Fields; query?: Fields }): string {
   const said = Object.entries({ ...query, ...params }).filter(([, value]) => value !== undefined && value !== null && value !== '')
   return [id, ...said.toSorted(([a], [b]) => (a < b ? -1 : 1)).map(([name, value]) => `${name}=${String(value)}`)].join(' ')
 }
 
-/** A short name of a key, 53 bits of it in base 36. */
+/** Hashes a cache key to 53 bits, written in base 36. */
 export function shortKey(key: string): string {
   let [high, low] = [0xdeadbeef, 0x41c6ce57]
   for (const character of key) {
@@ -167,32 +172,32 @@ export function shortKey(key: string): string {
 type Whole = z.output<typeof Gathering>
 
 interface Document {
-  /** The part of the address that names the record. */
+  /** The path parameter that identifies the record. */
   named: string
-  /** Reads what is on record; takes the same address. */
+  /** The operation that reads the stored record. It takes the same path parameters. */
   read: Operation
-  /** What of it the operation writes, as its body without the version. */
+  /** Extracts the fields that the operation writes: its body without `version`. */
   content: (whole: Whole) => Record<string, unknown>
 }
 
-/** Each field of a body, so that a field added to it is not forgotten here. */
+/** Requires every field of a body, so that a new field cannot be forgotten here. */
 type Content<Body extends z.ZodType, Not extends PropertyKey> = Record<Exclude<keyof z.output<Body>, Not>, unknown>
 
 type Planned = Content<typeof GatheringInput, 'version'>
 type Recorded = Content<typeof RecordInput, 'version' | 'sign'>
 type Sent = Content<typeof ResolutionInput, never>
 
-/** What the plan of a gathering says, as it is sent. */
+/** Extracts a gathering's plan in the shape of the request body. */
 export function planned({ title, segments, groupId, mode, place, plannedStart, plannedEnd, hostId, agenda, guests }: Whole) {
   return { title, segments, groupId, mode, place, plannedStart, plannedEnd, hostId, agenda, guests } satisfies Planned
 }
 
-/** A resolution as it is sent, without what was judged of it. */
+/** Extracts a resolution's input fields, without the computed verdict. */
 function sent({ itemId, title, kind, ballot, agree, against, abstain, writtenOpinions, papers }: Whole['resolutions'][number]): Sent {
   return { itemId, title, kind, ballot, agree, against, abstain, writtenOpinions, papers }
 }
 
-/** What the record of a gathering says, as it is sent. */
+/** Extracts a gathering's record in the shape of the request body. */
 export function recorded(whole: Whole) {
   const { actualStart, actualEnd, hostId, agenda, speeches, minutes, lateReason } = whole
   const fileIds = whole.files.map(({ fileId }) => fileId)
@@ -200,7 +205,7 @@ export function recorded(whole: Whole) {
   return { actualStart, actualEnd, hostId, agenda, speeches, minutes, resolutions, fileIds, lateReason } satisfies Recorded
 }
 
-/** Operations that change a document: what two people changed is merged field by field (merge.ts). */
+/** The operations whose concurrent edits are merged field by field (merge.ts). */
 export const documents: Readonly<Record<string, Document>> = {
   [putGathering.id]: { named: 'gatheringId', read: getGathering, content: planned },
   [putRecord.id]: { named: 'gatheringId', read: getGathering, content: recorded },
@@ -227,7 +232,7 @@ const names: Readonly<Record<string, z.output<typeof Sentence>>> = {
   attendance: { zh: '到会情况', en: 'attendance' },
 }
 
-/** What people call a field. */
+/** Returns a field's display label. */
 export const nameOfField = (field: string): z.output<typeof Sentence> => names[field] ?? { zh: field, en: field }
 
 export const apiTag = { name: 'sync', description: '离线办理与同步 / Offline sync' }

@@ -1,27 +1,30 @@
-/** 待办: whatever waits for me, one list for the phone's home, 今天 on the console and the daily digest. A task ends because the record changed. */
+/**
+ * Tasks (待办): one list of a user's pending work, shared by the phone's home page, the console's 今天 page and the daily digest. A task
+ * ends when its record changes.
+ */
 import { z } from 'zod'
 import { operation } from '../operation.ts'
 import { Day, Id, Sentence } from '../schemas.ts'
 
 export const Task = z.object({
-  /** The same task keeps it. */
+  /** Stable identifier of the task. */
   key: z.string(),
   /** `module.what`. */
   kind: z.string(),
   title: Sentence,
   note: Sentence,
-  /** The word on the button. */
+  /** The button label. */
   act: Sentence,
-  /** Where it is done, an address of the platform; null when there is only a piece of paper. */
+  /** In-app link to the page for the task; null if it is done on paper only. */
   href: z.string().nullable(),
-  /** The post in which it is done; null: as oneself. */
+  /** The post in which the task is done; null for a personal task. */
   postId: Id.nullable(),
-  /** Since when somebody waits, and until when; null where that is not counted. */
+  /** Start and due date; null where not tracked. */
   since: Day.nullable(),
   due: Day.nullable(),
-  /** The time of that day, such as 14:05, where minutes were given. */
+  /** Time of day of the deadline, such as 14:05. Set only for limits in minutes. */
   time: z.string().optional(),
-  /** How grave it is, where it is grave: such tasks stand first. */
+  /** The severity label of a serious task. Such tasks are listed first. */
   grave: Sentence.optional(),
 })
 
@@ -29,7 +32,7 @@ export const listMyTasks = operation({
   id: 'tasks.listMyTasks',
   method: 'GET',
   path: '/me/tasks',
-  summary: { zh: '等我办的事，各个岗位的都在这里', en: 'What waits for me, in all my posts' },
+  summary: { zh: '查询本人各岗位的待办', en: 'List my tasks across all my posts' },
   access: { self: true },
   returns: z.object({ items: z.array(Task) }),
 })

@@ -1,4 +1,7 @@
-/** 随手拍 for those who do the work: lists, numbers, the county's book of rules. Steps are taken as in every case (../core/cases.ts). */
+/**
+ * Residents' reports (随手拍) for staff: lists, statistics and the county's routing rules (“book”). Steps use the ordinary case operations
+ * (../core/cases.ts).
+ */
 import { z } from 'zod'
 import { acting, Case } from '../core/cases.ts'
 import { operation } from '../operation.ts'
@@ -36,7 +39,7 @@ export const ReportRow = z.object({
   number: z.string(),
   category: z.string(),
   ownership: z.string(),
-  /** The beginning of what was said, without numbers of people. */
+  /** The start of the description, with personal numbers removed. */
   words: z.string(),
   address: z.string(),
   areaCode: z.string(),
@@ -47,17 +50,17 @@ export const ReportRow = z.object({
   stateWords: Sentence,
   isOpen: z.boolean(),
   unitName: z.string().nullable(),
-  /** While it is to be assigned: the unit that the rules name. */
+  /** Until assignment: the unit that the routing rules suggest. */
   proposed: z.string().nullable(),
   madeAt: Moment,
   dueAt: Moment.nullable(),
   late: z.boolean(),
   reopened: z.boolean(),
-  /** It speaks of an official: somebody reads it before it is assigned. */
+  /** True if the report mentions an official, so a clerk must read it before assignment. */
   mentions: z.boolean(),
   entries: z.int(),
   others: z.int(),
-  /** How often the same was fixed at this place before. */
+  /** How often the same problem was fixed at this location before. */
   repeats: z.int(),
 })
 
@@ -67,7 +70,7 @@ export const listReports = operation({
   id: 'reports.listReports',
   method: 'GET',
   path: '/organisations/:organisationId/reports',
-  summary: { zh: '本单位的随手拍', en: 'Reports of an office' },
+  summary: { zh: '查询本单位的随手拍', en: "List an office's reports" },
   access: acting,
   params: idParams('organisationId'),
   query: PageQuery.extend({
@@ -75,7 +78,7 @@ export const listReports = operation({
     month: Month.optional(),
     area: AreaCode.optional(),
     category: line(10).optional(),
-    /** Words, or the number. */
+    /** Searches the text or the report number. */
     q: line(60).optional(),
   }),
 
@@ -86,18 +89,18 @@ export const getReport = operation({
   id: 'reports.getReport',
   method: 'GET',
   path: '/organisations/:organisationId/reports/:caseId',
-  summary: { zh: '一件随手拍', en: 'One report' },
+  summary: { zh: '查询随手拍详情', en: 'Get a report' },
   access: acting,
   params: one,
   returns: z.object({
     row: ReportRow,
     story: ReportStory,
     whole: Case,
-    /** 立案条件 and 结案条件. */
+    /** The conditions for opening (立案条件) and closing (结案条件) the case. */
     opens: z.string(),
     closes: z.string(),
     grid: z.string().nullable(),
-    /** For the centre: what may be the same, or was at this place before; and what is public. */
+    /** For the dispatch centre: possible duplicates and earlier reports at this location, and the published text and photos. */
     centre: z.object({ alike: z.array(ReportRow), summary: z.string(), photoIds: z.array(Id) }).nullable(),
   }),
   fails: ['NOT_FOUND'],
@@ -107,7 +110,7 @@ export const publishReport = operation({
   id: 'reports.publishReport',
   method: 'PUT',
   path: '/organisations/:organisationId/reports/:caseId/public',
-  summary: { zh: '公开或撤下随手拍的文字和照片', en: 'Publish the words and photos of a report, or take them down' },
+  summary: { zh: '公开或撤下随手拍的文字和照片', en: "Publish or unpublish a report's text and photos" },
   access: acting,
   params: one,
   body: z.strictObject({ summary: text(200), photoIds: z.array(Id).max(20) }),
@@ -119,7 +122,7 @@ export const unsealReporter = operation({
   id: 'reports.unsealReporter',
   method: 'POST',
   path: '/organisations/:organisationId/reports/:caseId/reporter',
-  summary: { zh: '查看反映人（须两人，本人可见）', en: 'See who reported it (takes two; they are told)' },
+  summary: { zh: '查看反映人信息（双人办理，反映人可见）', en: 'Reveal the reporter (two-person approval, visible to the reporter)' },
   access: { ...acting, purpose: true },
   params: one,
   returns: z.object({ name: z.string(), phone: z.string() }),
@@ -131,7 +134,7 @@ const Counts = z.object({
   key: z.string(),
   name: Sentence,
   counts: z.record(z.enum(reportCounts), z.int()),
-  /** From the report to the first word of a unit: the median. */
+  /** Median minutes from the report to a unit's first response. */
   minutes: z.number().nullable(),
 })
 
@@ -139,16 +142,16 @@ export const countReports = operation({
   id: 'reports.countReports',
   method: 'GET',
   path: '/organisations/:organisationId/report-numbers',
-  summary: { zh: '随手拍的响应、解决和满意情况', en: 'Response, resolution and satisfaction' },
+  summary: { zh: '统计随手拍的响应、解决和满意情况', en: 'Get response, resolution and satisfaction figures for reports' },
   access: acting,
   params: idParams('organisationId'),
   query: z.strictObject({ month: Month.optional() }),
-  /** In the order of their codes, never of their numbers. `opens`: the reader may list what was counted. */
+  /** Sorted by code, never ranked by figures. `opens` is true if the caller may list the counted reports. */
   returns: z.object({
     all: Counts,
     areas: z.array(Counts),
     categories: z.array(Counts),
-    /** Within a county: what came back at the same place, by village and category. `most`: how often in all, at the worst place. */
+    /** Within a county: problems that recurred at one location, by village and category. `most` is the total at the worst location. */
     repeats: z.array(z.object({ areaCode: z.string(), areaName: z.string(), category: z.string(), count: z.int(), most: z.int() })),
     opens: z.boolean(),
   }),
@@ -175,10 +178,10 @@ export const getBook = operation({
   id: 'reports.getBook',
   method: 'GET',
   path: '/organisations/:organisationId/report-book',
-  summary: { zh: '本县的派单规则、时限和负面清单', en: 'The county’s rules for assigning, its times and its negative list' },
+  summary: { zh: '查询本县的派单规则、时限和负面清单', en: "Get a county's routing rules, time limits and negative list" },
   access: acting,
   params: idParams('organisationId'),
-  /** The newest first; version 0 is the catalogue's own. */
+  /** Newest first. Version 0 is the catalogue's default. */
   returns: z.object({
     versions: z.array(z.object({ version: Version, on: Day.nullable(), byName: z.string(), book: Book })),
     mayPublish: z.boolean(),
@@ -189,11 +192,11 @@ export const putBook = operation({
   id: 'reports.putBook',
   method: 'PUT',
   path: '/organisations/:organisationId/report-book',
-  summary: { zh: '用办过的随手拍试算或发布派单规则', en: 'Try the rules on past reports, or publish them' },
+  summary: { zh: '按历史随手拍试算或发布派单规则', en: 'Test routing rules on past reports, or publish them' },
   access: acting,
   params: idParams('organisationId'),
   body: z.strictObject({ book: Book, version: Version, trial: z.boolean() }),
-  /** Of the newest reports that were fixed: how many the rules give to the unit that did it, and where the new ones differ. */
+  /** Replays the latest fixed reports: how many the old and the new rules route to the unit that fixed them, and where the rules differ. */
   returns: z.object({
     tried: z.int(),
     rightBefore: z.int(),

@@ -1,6 +1,7 @@
 /**
- * Open311 GeoReport v2 with FixMyStreet's updates, in the standard's own names. A jurisdiction is a county. Parameters that are not named here are dropped
- * unread, `device_id`, `account_id` and `media_url` among them. The standard sends a key as a parameter, so handlers check it: see `fails`.
+ * Open311 GeoReport v2 with FixMyStreet's updates extension, using the standard's names. A jurisdiction is a county. Unlisted parameters
+ * are ignored, including `device_id`, `account_id` and `media_url`. The standard sends the API key as a parameter, so the handlers check
+ * it: see `fails`.
  */
 import { z } from 'zod'
 import { operation } from '../operation.ts'
@@ -11,12 +12,12 @@ export const Open311Errors = z.array(z.object({ code: z.int(), description: z.st
 
 const strings = <K extends string>(...names: K[]) =>
   z.object(Object.fromEntries(names.map((name) => [name, z.string()])) as Record<K, z.ZodString>)
-/** Clients send what they do not know as an empty value. */
+/** Clients send unknown values as empty strings. */
 const maybe = <T extends z.ZodType>(schema: T) => z.union([schema, z.literal('')]).optional()
 
 const params = z.strictObject({ format: z.enum(['json', 'xml']) })
 const query = z.object({ jurisdiction_id: text(100).optional() })
-/** As clients write it: a day alone, without seconds, `+0800`, or with a `+` that became a space. Without a zone it is Asia/Shanghai. */
+/** Normalises a client's timestamp: a date only, no seconds, `+0800`, or a `+` decoded as a space. The default zone is Asia/Shanghai. */
 function wholeMoment(sent: string): string {
   const [, day, time = '00:00', seconds = ':00', zone = '+08:00'] = /^([\d-]{10})(?:T(\d\d:\d\d)(:[\d.]+)?(.+)?)?$/.exec(sent) ?? []
   return day === undefined ? sent : `${day}T${time}${seconds}${zone.replace(' ', '+').replace(/(\d\d)(\d\d)$/, '$1:$2')}`
@@ -33,7 +34,7 @@ const reads = {
   refuses: Open311Errors,
   fails: ['NOT_FOUND'],
 } as const
-/** The specification sends a form, its schema a query: each field may stand in either. */
+/** The specification uses a form body and its schema uses query parameters, so each field is accepted in both. */
 const posts = <T extends z.ZodType>(fields: T) =>
   ({ ...reads, method: 'POST', query: fields, body: fields, bodyType: 'form', fails: ['KEY_REFUSED', 'NOT_FOUND'] }) as const
 const said = query
@@ -41,7 +42,7 @@ const said = query
   .partial()
 const Degrees = z.string().regex(/^-?\d{1,3}(\.\d{1,30})?$/, '经纬度是小数 / degrees as a decimal number')
 
-/** What is not public has the first five alone. */
+/** A report that is not public has only the first five fields. */
 export const Open311Request = strings('service_request_id', 'status', 'status_notes', 'service_code', 'requested_datetime').extend({
   ...strings('service_name', 'description', 'agency_responsible', 'updated_datetime', 'expected_datetime', 'address').partial().shape,
   lat: z.number().optional(),
@@ -52,7 +53,7 @@ export const Open311Request = strings('service_request_id', 'status', 'status_no
 export const getDiscovery = operation({
   id: 'partners.getDiscovery',
   path: '/open311/v2/discovery.:format',
-  summary: { zh: 'Open311：接口说明', en: 'Open311: service discovery' },
+  summary: { zh: 'Open311：查询接口说明', en: 'Open311: get the service discovery document' },
   ...reads,
   returns: strings('changeset', 'contact', 'key_service').extend({
     endpoints: z.array(strings('specification', 'url', 'changeset', 'type').extend({ formats: z.array(z.string()) })),
@@ -62,7 +63,7 @@ export const getDiscovery = operation({
 export const listServices = operation({
   id: 'partners.listServices',
   path: '/open311/v2/services.:format',
-  summary: { zh: 'Open311：可以反映的类别', en: 'Open311: service list' },
+  summary: { zh: 'Open311：查询问题类别', en: 'Open311: list services' },
   ...reads,
   returns: z.array(strings('service_code', 'service_name', 'description', 'type', 'keywords', 'group').extend({ metadata: z.boolean() })),
 })
@@ -77,7 +78,7 @@ const Attribute = strings('code', 'datatype', 'datatype_description', 'descripti
 export const getService = operation({
   id: 'partners.getService',
   path: '/open311/v2/services/:code.:format',
-  summary: { zh: 'Open311：一个类别要填什么', en: 'Open311: service definition' },
+  summary: { zh: 'Open311：查询类别的填报字段', en: 'Open311: get a service definition' },
   ...reads,
   params: params.extend({ code: z.string() }),
   returns: strings('service_code').extend({ attributes: z.array(Attribute) }),
@@ -90,16 +91,16 @@ const Filed = said.extend({
   address_string: text(200).optional(),
   address_id: maybe(AreaCode),
   'attribute[township]': maybe(AreaCode),
-  /** The sender's own number: sent again, it is the same report. */
+  /** The sender's own id, used as an idempotency key. */
   'attribute[external_id]': maybe(OrderNumber),
-  /** As the schema has them: `township=532301102000`. */
+  /** Attributes in the schema's format: `township=532301102000`. */
   attribute: z.union([text(200), z.array(text(200)).max(20)]).optional(),
 })
 
 export const postRequest = operation({
   id: 'partners.postRequest',
   path: '/open311/v2/requests.:format',
-  summary: { zh: 'Open311：反映一个问题（需要 api_key）', en: 'Open311: file a service request (needs api_key)' },
+  summary: { zh: 'Open311：提交问题（需要 api_key）', en: 'Open311: file a service request (needs api_key)' },
   ...posts(Filed),
   returns: z.array(strings('service_request_id', 'token', 'service_notice')),
 })
@@ -107,7 +108,7 @@ export const postRequest = operation({
 export const getToken = operation({
   id: 'partners.getToken',
   path: '/open311/v2/tokens/:token.:format',
-  summary: { zh: 'Open311：凭 token 查现在的编号', en: 'Open311: the request that a token follows now' },
+  summary: { zh: 'Open311：凭 token 查询当前编号', en: 'Open311: get the current request id for a token' },
   ...reads,
   params: params.extend({ token: z.string() }),
   returns: z.object({ service_request_id: z.string().optional(), token: z.string() }),
@@ -116,10 +117,10 @@ export const getToken = operation({
 export const listRequests = operation({
   id: 'partners.listRequests',
   path: '/open311/v2/requests.:format',
-  summary: { zh: 'Open311：公开的问题', en: 'Open311: service requests' },
+  summary: { zh: 'Open311：查询公开的问题', en: 'Open311: list service requests' },
   ...reads,
   query: dated.extend({
-    /** A common extension. */
+    /** Paging is a common extension of the standard. */
     page: z.coerce.number().int().min(1).max(1000).default(1),
     page_size: z.coerce.number().int().min(1).max(1000).default(1000),
     service_request_id: text(4000).optional(),
@@ -132,7 +133,7 @@ export const listRequests = operation({
 export const getRequest = operation({
   id: 'partners.getRequest',
   path: '/open311/v2/request/:number.:format',
-  summary: { zh: 'Open311：一个问题', en: 'Open311: one request, as the schema has it' },
+  summary: { zh: 'Open311：查询问题详情', en: 'Open311: get a request as an object (schema format)' },
   ...reads,
   params: params.extend({ number: z.string() }),
   returns: Open311Request,
@@ -141,7 +142,7 @@ export const getRequest = operation({
 export const getRequestAsList = operation({
   id: 'partners.getRequestAsList',
   path: '/open311/v2/requests/:number.:format',
-  summary: { zh: 'Open311：一个问题，列表形式', en: 'Open311: one request in a list, as the specification has it' },
+  summary: { zh: 'Open311：查询问题详情（列表形式）', en: 'Open311: get a request as a list (specification format)' },
   ...reads,
   params: params.extend({ number: z.string() }),
   returns: z.array(Open311Request),
@@ -150,7 +151,7 @@ export const getRequestAsList = operation({
 export const listUpdates = operation({
   id: 'partners.listUpdates',
   path: '/open311/v2/servicerequestupdates.:format',
-  summary: { zh: 'Open311：自己转来的问题有什么进展（需要 api_key）', en: 'Open311: updates of what this api_key has filed' },
+  summary: { zh: 'Open311：查询本系统所提问题的进展（需要 api_key）', en: 'Open311: list updates to the requests filed with this api_key' },
   ...reads,
   query: dated.extend({ api_key: text(100).optional() }),
   returns: z.array(strings('update_id', 'service_request_id', 'status', 'updated_datetime', 'description')),
@@ -160,7 +161,7 @@ export const listUpdates = operation({
 export const postUpdate = operation({
   id: 'partners.postUpdate',
   path: '/open311/v2/servicerequestupdates.:format',
-  summary: { zh: 'Open311：反映人说是否解决（需要 api_key）', en: 'Open311: the last word of whoever reported it (needs api_key)' },
+  summary: { zh: 'Open311：反馈问题是否解决（需要 api_key）', en: "Open311: submit the reporter's feedback (needs api_key)" },
   ...posts(said.extend({ service_request_id: text(100), update_id: text(100), status: z.enum(['OPEN', 'FIXED']) }).partial()),
   returns: z.array(strings('update_id')),
 })

@@ -1,4 +1,4 @@
-/** 系统对接: systems of others that act for an agency, and open data. A partner sends its key in the header `x-secret`. */
+/** Integrations (系统对接): partner systems that act for an agency, and open data. A partner sends its API key in the header `x-secret`. */
 import { z } from 'zod'
 import { operation } from '../operation.ts'
 import { FollowedReport, mostPhotos, ReportSpot, ReportStory } from './reports.ts'
@@ -39,7 +39,7 @@ export const listPartners = operation({
   id: 'partners.listPartners',
   method: 'GET',
   path: '/agencies/:agencyId/partners',
-  summary: { zh: '本单位对接的系统', en: 'The systems connected for this agency' },
+  summary: { zh: '查询本单位的对接系统', en: "List an agency's partner systems" },
   access: heads,
   params: idParams('agencyId'),
   returns: z.object({
@@ -51,11 +51,11 @@ export const putPartner = operation({
   id: 'partners.putPartner',
   method: 'PUT',
   path: '/agencies/:agencyId/partners/:partnerId',
-  summary: { zh: '登记或修改对接系统，换发密钥', en: 'Register or change a system, or renew its keys' },
+  summary: { zh: '登记或修改对接系统，换发密钥', en: 'Register or update a partner system, or renew its keys' },
   access: { ...heads, fresh: true },
   params: ofPartner,
   body: z.strictObject({ ...registered, renew: z.boolean().default(false), version: Version.optional() }),
-  /** Only in the answer that made them. */
+  /** Keys are returned only once, by the call that generates them. */
   returns: z.object({ keys: z.object({ key: z.string(), signingSecret: z.string() }).nullable() }),
   fails: ['ID_TAKEN', 'STALE_VERSION'],
 })
@@ -64,7 +64,7 @@ export const revokePartner = operation({
   id: 'partners.revokePartner',
   method: 'DELETE',
   path: '/agencies/:agencyId/partners/:partnerId/key',
-  summary: { zh: '停用密钥，不再推送', en: 'Revoke its key and stop its webhooks' },
+  summary: { zh: '停用对接密钥并停止推送', en: "Revoke a partner's key and stop its webhooks" },
   access: heads,
   params: ofPartner,
   returns: Done,
@@ -74,7 +74,7 @@ export const listDeliveries = operation({
   id: 'partners.listDeliveries',
   method: 'GET',
   path: '/agencies/:agencyId/partners/:partnerId/deliveries',
-  summary: { zh: '推送记录', en: 'Deliveries and dead letters' },
+  summary: { zh: '查询推送记录', en: 'List webhook deliveries and dead letters' },
   access: heads,
   params: ofPartner,
   query: PageQuery.extend({ state: z.enum(deliveryStates).optional() }),
@@ -96,7 +96,7 @@ export const replayDeliveries = operation({
   id: 'partners.replayDeliveries',
   method: 'POST',
   path: '/agencies/:agencyId/partners/:partnerId/replays',
-  summary: { zh: '重新推送一条，或全部没送到的', en: 'Deliver one again, or all that have not arrived' },
+  summary: { zh: '重新推送单条或全部未送达消息', en: 'Replay one webhook delivery or all undelivered ones' },
   access: heads,
   params: ofPartner,
   body: z.strictObject({ deliveryId: Id.optional() }),
@@ -107,14 +107,14 @@ const byKey = { access: { secret: true }, fails: ['KEY_REFUSED', 'NOT_FOUND'] } 
 const stepByKey = { ...byKey, returns: Done, fails: [...byKey.fails, 'WRONG_STATE', 'ID_TAKEN', 'FILE_MISSING'] }
 export const OrderNumber = z.string().regex(/^[\w-]{1,64}$/, '工单号最多 64 位字母、数字或短横 / up to 64 letters, digits and hyphens')
 const ofOrder = z.strictObject({ orderNumber: OrderNumber })
-/** Sent before by `reports.putReportFile`. */
+/** Files uploaded earlier with `reports.putReportFile`. */
 const fileIds = z.array(Id).max(mostPhotos).default([])
 
 export const putOrder = operation({
   id: 'partners.putOrder',
   method: 'PUT',
   path: '/partner/orders/:orderNumber',
-  summary: { zh: '转入一张12345工单，同一工单号只收一次', en: 'Hand in an order of the hotline, once for each number' },
+  summary: { zh: '转入12345工单（同一工单号仅受理一次）', en: 'Submit a hotline order (idempotent by order number)' },
   ...byKey,
   params: ofOrder,
   body: z.strictObject({
@@ -134,10 +134,10 @@ export const getOrder = operation({
   id: 'partners.getOrder',
   method: 'GET',
   path: '/partner/orders/:orderNumber',
-  summary: { zh: '工单办到哪一步', en: 'Where an order stands' },
+  summary: { zh: '查询工单进度', en: "Get an order's status" },
   ...byKey,
   params: ofOrder,
-  /** No `report` once it was withdrawn, and of a complaint about a person. */
+  /** `report` is null after withdrawal, and for a complaint about a person. */
   returns: z.object({
     number: z.string(),
     state: z.string(),
@@ -150,7 +150,7 @@ export const answerOrder = operation({
   id: 'partners.answerOrder',
   method: 'PUT',
   path: '/partner/orders/:orderNumber/steps/:entryId',
-  summary: { zh: '带回来电人的回访意见', en: 'Bring back the caller’s verdict' },
+  summary: { zh: '回传来电人的回访意见', en: "Submit the hotline caller's feedback" },
   ...stepByKey,
   params: ofOrder.extend({ entryId: Id }),
   body: z.strictObject({
@@ -164,7 +164,7 @@ export const listGiven = operation({
   id: 'partners.listGiven',
   method: 'GET',
   path: '/partner/reports',
-  summary: { zh: '派给本单位、还没结案的随手拍', en: 'Open reports that were given to its agency' },
+  summary: { zh: '查询派给本单位的未结案随手拍', en: "List the open reports assigned to the partner's agency" },
   ...byKey,
   query: PageQuery,
   returns: page(z.object({ id: Id, number: z.string(), state: z.string(), entries: z.int() })),
@@ -174,7 +174,7 @@ export const getGiven = operation({
   id: 'partners.getGiven',
   method: 'GET',
   path: '/partner/reports/:caseId',
-  summary: { zh: '本单位经手的一件随手拍', en: 'A report in which its agency has a part' },
+  summary: { zh: '查询本单位经办的随手拍详情', en: "Get a report that the partner's agency handles" },
   ...byKey,
   params: idParams('caseId'),
   returns: ReportStory.extend({
@@ -194,7 +194,7 @@ export const getGivenFile = operation({
   id: 'partners.getGivenFile',
   method: 'GET',
   path: '/partner/reports/:caseId/files/:fileId',
-  summary: { zh: '本单位经手的随手拍里的一张照片', en: 'A photo of such a report' },
+  summary: { zh: '下载本单位经办的随手拍照片', en: 'Download a photo of an assigned report' },
   ...byKey,
   params: idParams('caseId', 'fileId'),
   returns: z.unknown(),
@@ -204,7 +204,7 @@ export const moveGiven = operation({
   id: 'partners.moveGiven',
   method: 'PUT',
   path: '/partner/reports/:caseId/steps/:entryId',
-  summary: { zh: '业务系统回传进展或结果', en: 'A step of the unit, taken in its own system' },
+  summary: { zh: '回传随手拍的进展或结果', en: 'Submit a step in an assigned report' },
   ...stepByKey,
   params: idParams('caseId', 'entryId'),
   body: z.discriminatedUnion('step', [
@@ -221,7 +221,7 @@ export const listGivenCases = operation({
   id: 'partners.listGivenCases',
   method: 'GET',
   path: '/partner/cases',
-  summary: { zh: '等本单位办理的政务服务办件', en: 'Cases of service items that wait for its agency' },
+  summary: { zh: '查询待本单位办理的政务服务办件', en: "List the service cases that await the partner's agency" },
   ...byKey,
   query: PageQuery,
   returns: page(z.object({ id: Id, number: z.string(), procedure: z.string(), state: z.string(), entries: z.int() })),
@@ -232,20 +232,20 @@ export const getGivenCase = operation({
   method: 'GET',
   path: '/partner/cases/:caseId',
   summary: {
-    zh: '本单位经手的一个办件，含申请人填写的全部内容（留痕）',
-    en: 'A case of its agency, with all that was answered (recorded)',
+    zh: '查询本单位经办的办件及全部申请内容（留痕）',
+    en: 'Get an assigned case with all its form values (audited)',
   },
   ...byKey,
   params: idParams('caseId'),
   returns: z.object({
     id: Id,
     number: z.string(),
-    /** Its forms stand at `/procedures/CODE?version=`. */
+    /** Its forms are at `/procedures/CODE?version=`. */
     procedure: z.string(),
     version: z.int(),
     state: z.string(),
     areaCode: z.string(),
-    /** Until when the agency is waited for; null: it is not. */
+    /** The agency's deadline; null if the case does not wait for it. */
     due: Day.nullable(),
     entries: z.int(),
     answers: Answers,
@@ -257,7 +257,7 @@ export const getGivenCaseFile = operation({
   id: 'partners.getGivenCaseFile',
   method: 'GET',
   path: '/partner/cases/:caseId/files/:fileId',
-  summary: { zh: '这个办件里的一页材料', en: 'A page of the papers of such a case' },
+  summary: { zh: '下载本单位经办的办件材料', en: 'Download an attachment of an assigned case' },
   ...byKey,
   params: idParams('caseId', 'fileId'),
   returns: z.unknown(),
@@ -267,15 +267,18 @@ export const moveGivenCase = operation({
   id: 'partners.moveGivenCase',
   method: 'PUT',
   path: '/partner/cases/:caseId/steps/:entryId',
-  summary: { zh: '业务系统回传办件的一步', en: 'A step of a case, taken in the department’s own system' },
+  summary: { zh: '回传办件的办理步骤', en: 'Submit a step in an assigned case' },
   ...stepByKey,
   params: idParams('caseId', 'entryId'),
   body: z.strictObject({
     step: z.string().max(60),
     answers: Answers.default({}),
-    /** The staff number 工号 of whoever took it there: who examined does not decide. The applicant may read it. */
+    /**
+     * Staff number (工号) of the official who took the step, used to ensure that the examiner does not also decide. Visible to the
+     * applicant.
+     */
     official: line(40),
-    /** `entries`, as the system read it. */
+    /** The value of `entries` that the partner last read. */
     seen: z.int(),
   }),
 })
@@ -285,7 +288,7 @@ const openFile = { method: 'GET', root: true, anySite: true, access: { public: t
 export const getOpenData = operation({
   id: 'partners.getOpenData',
   path: '/open-data/reports/:county/:month.:ending',
-  summary: { zh: '一个县一个月的随手拍开放数据', en: 'Open data: the reports of a county in a month' },
+  summary: { zh: '按县和月份下载随手拍开放数据', en: "Download a county's reports for a month as open data" },
   ...openFile,
   returns: z.unknown(),
   params: z.strictObject({ county: County, month: Month, ending: z.enum(['csv', 'geojson']) }),
@@ -295,7 +298,7 @@ export const getOpenData = operation({
 export const getOpenDictionary = operation({
   id: 'partners.getOpenDictionary',
   path: '/open-data/reports/dictionary.csv',
-  summary: { zh: '开放数据的字段说明', en: 'What the columns and codes of the open data mean' },
+  summary: { zh: '下载开放数据的字段说明', en: 'Download the open data dictionary' },
   ...openFile,
   returns: z.unknown(),
 })
@@ -303,7 +306,7 @@ export const getOpenDictionary = operation({
 export const getReportFeed = operation({
   id: 'partners.getReportFeed',
   path: '/feeds/reports/:code.rss',
-  summary: { zh: '订阅一个地方的随手拍', en: 'The reports of a place as RSS' },
+  summary: { zh: '订阅指定地区的随手拍（RSS）', en: "Get an area's reports as an RSS feed" },
   ...openFile,
   returns: z.unknown(),
   params: z.strictObject({ code: AreaCode }),

@@ -1,12 +1,15 @@
-/** 历史办件: cases that an office closed before the platform, from a sheet. The columns: procedures/services/pastCase.ts. */
+/**
+ * Past cases (历史办件): spreadsheet import of cases that an office closed before using the platform. The columns are in
+ * procedures/services/pastCase.ts.
+ */
 import { z } from 'zod'
 import { operation } from '../operation.ts'
 import { Day, Id, idParams, line, Sentence } from '../schemas.ts'
 
-/** Of one request; a longer sheet goes in parts. */
+/** Limit per request. Send a longer spreadsheet in batches. */
 export const mostPastRows = 500
 
-/** Whoever keeps the files of an office: its head. */
+/** Only the head of an office, who is responsible for its files. */
 const keeping = { may: 'erase:case', within: 'organisationId', expect: { AGENCY_HEAD: ['own'] } } as const
 
 export const putPastCases = operation({
@@ -14,25 +17,28 @@ export const putPastCases = operation({
   method: 'PUT',
   path: '/organisations/:organisationId/past-sheets/:batchId',
   summary: {
-    zh: '从表格导入历史办件；先试一遍，看每行会怎样',
-    en: 'Bring in past cases from a sheet; tried first, it says what each row would do',
+    zh: '从表格导入历史办件（可试运行）',
+    en: 'Import past cases from a spreadsheet, with an optional dry run',
   },
   access: keeping,
   bodyLimit: 4 * 1024 * 1024,
   params: idParams('organisationId', 'batchId'),
   body: z.strictObject({
-    /** Nothing is written down. */
+    /** Dry run: nothing is stored. */
     trial: z.boolean(),
-    /** Of the file; it stands in the time line of each case. */
+    /** The file name, shown in each case's timeline. */
     name: line(120),
-    /** `line` as Excel numbers it, `answers` by the keys of the columns. */
+    /** `line` is the Excel row number; `answers` is keyed by column. */
     rows: z
       .array(z.strictObject({ line: z.int().min(0).max(1_048_576), answers: z.record(z.string().max(40), z.unknown()) }))
       .min(1)
       .max(mostPastRows),
   }),
   returns: z.object({
-    /** One for each row. A case is known by its office and its former number: `same` is there already. `column` is the head. */
+    /**
+     * One result per row. Cases are matched by office and former number; `same` means that the case already exists. `column` is the column
+     * heading.
+     */
     verdicts: z.array(
       z.object({ verdict: z.enum(['added', 'same', 'wrong']), faults: z.array(z.object({ column: z.string(), says: Sentence })) }),
     ),
@@ -44,10 +50,10 @@ export const listPastSheets = operation({
   id: 'services.listPastSheets',
   method: 'GET',
   path: '/organisations/:organisationId/past-sheets',
-  summary: { zh: '导入过的历史办件表格', en: 'The sheets of past cases that were brought in' },
+  summary: { zh: '查询历史办件的导入记录', en: 'List the imports of past cases' },
   access: keeping,
   params: idParams('organisationId'),
-  /** The latest 200, the newest first. */
+  /** The latest 200, newest first. */
   returns: z.object({ items: z.array(z.object({ id: Id, name: z.string(), on: Day, byName: z.string(), cases: z.int() })) }),
 })
 
@@ -55,9 +61,9 @@ export const undoPastSheet = operation({
   id: 'services.undoPastSheet',
   method: 'DELETE',
   path: '/organisations/:organisationId/past-sheets/:batchId',
-  summary: { zh: '撤销一次历史办件的导入', en: 'Take a sheet of past cases back' },
+  summary: { zh: '撤销历史办件导入', en: 'Undo an import of past cases' },
   access: keeping,
   params: idParams('organisationId', 'batchId'),
-  /** A portion of its cases is deleted: ask again while some are `left`. */
+  /** Each call deletes one batch of cases. Repeat until `left` is 0. */
   returns: z.object({ left: z.int() }),
 })

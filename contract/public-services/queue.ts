@@ -1,13 +1,13 @@
 /**
- * What becomes of a day's queue when a number is taken or called. Pure, and the same on the platform, on a station node and in a browser without a network.
- * Source of the order: rule QUEUE-ORDER.
+ * State changes of a counter's daily queue when a ticket is taken or called. These pure functions run on the platform, on a station node
+ * and in an offline browser. Source of the calling order: rule QUEUE-ORDER.
  */
 import type { BodyOf, ReturnsOf } from '../operation.ts'
 import { type callTicket, type getQueue, lanes, mostCalls, mostTaken, type putQueue, type putTicket } from './stations.ts'
 
 export type Queue = ReturnsOf<typeof getQueue>
 export type QueueDay = BodyOf<typeof putQueue>
-/** All that a queue is made of; the rest of `Queue` follows from it. */
+/** The stored state of a queue. The rest of `Queue` is derived from it. */
 export type Kept = Pick<Queue, 'today' | 'mostAhead' | 'days'>
 type Ticket = QueueDay['tickets'][number]
 
@@ -19,16 +19,17 @@ export interface Waiting {
 }
 
 export interface InOrder extends Waiting {
-  /** Called before a faster lane, because it has been passed often enough. */
+  /** True if the ticket is called before a faster lane because it has been overtaken often enough. */
   due: boolean
-  /** How many in a row have gone before the longest waiting, once this one is called. */
+  /** Consecutive calls that overtook the oldest ticket, after this one is called. */
   ahead: number
 }
 
 /**
- * The faster lane first, in a lane the lower number; but after `most` in a row have gone before whoever has waited longest, it is their turn. So whoever has
- * k lower numbers before them is called within (k + 1) × (most + 1) calls, however many come later. O(n²) of the few that wait.
- * @param ahead how many in a row have done so by now
+ * Sorts waiting tickets into calling order: the faster lane first, then the lower number. After `most` consecutive tickets have overtaken
+ * the oldest one, the oldest is called. So a ticket with k lower numbers ahead is called within (k + 1) × (most + 1) calls, however many
+ * arrive later. O(n²), for a small n.
+ * @param ahead consecutive overtakes so far
  */
 export function inOrder(waiting: readonly Waiting[], ahead: number, most: number): InOrder[] {
   const left = waiting.toSorted((a, b) => a.number - b.number)
@@ -47,7 +48,7 @@ function orderOf({ today: { tickets, ahead }, mostAhead }: Kept): InOrder[] {
   return inOrder(waiting, ahead, mostAhead)
 }
 
-/** The queue as desks see it. */
+/** Derives the desks' view of the queue from its stored state. */
 export function shown(kept: Kept): Queue {
   const { today, mostAhead } = kept
   const { day, taken, tickets } = today
@@ -63,18 +64,23 @@ export function shown(kept: Kept): Queue {
   }
 }
 
-/** On another day the queue begins with nobody. */
+/** Returns the queue for `day`. A new day starts with an empty queue. */
 export const onDay = (kept: Kept, day: string): Queue =>
   shown(kept.today.day === day ? kept : { ...kept, today: { day, taken: 0, ahead: 0, tickets: [] } })
 
-/** Of two copies of today's queue the one holds that has given more numbers, so that none is given again; of equals, the one that is brought. */
+/** Picks the copy of today's queue that has issued more numbers, so that no number is issued twice. On a tie, `brought` wins. */
 export const withCopy = (kept: Kept, brought: QueueDay): Queue =>
   shown(brought.day === kept.today.day && brought.taken >= kept.today.taken ? { ...kept, today: brought } : kept)
 
-/** More than any day without a network brings, and few enough that half of the numbers are left and those who wait can be called through. */
+/**
+ * Limits for an uploaded queue: more than any offline day produces, yet low enough to leave half the numbers free and to let desks call
+ * every ticket.
+ */
 const mostBrought = { taken: mostTaken / 2, tickets: 200 }
 
-/** `withCopy` for what somebody hands back: beyond `mostBrought` a copy adds no more than one ticket would, or it changes nothing. */
+/**
+ * Applies `withCopy` to a queue uploaded by a client. Above `mostBrought`, the upload may add at most one ticket; otherwise it is ignored.
+ */
 export const withBrought = (kept: Kept, brought: QueueDay): Queue =>
   brought.taken > Math.max(mostBrought.taken, kept.today.taken + 1) ||
   brought.tickets.length > Math.max(mostBrought.tickets, kept.today.tickets.length + 1)
@@ -82,8 +88,8 @@ export const withBrought = (kept: Kept, brought: QueueDay): Queue =>
     : withCopy(kept, brought)
 
 /**
- * At a station node other desks have gone on meanwhile, and no audit is at hand. So whoever had not been called and is not in `after` stands among the skipped:
- * on the screen, and one key from their place.
+ * Adds back uncalled tickets that `after` lacks, as skipped. On a station node other desks may have continued meanwhile, and there is no
+ * audit log. Skipped tickets stay on the screen, and one key press restores their position.
  */
 export function withNobodyLost(before: Kept, after: Queue): Queue {
   const { tickets } = after.today
@@ -92,7 +98,10 @@ export function withNobodyLost(before: Kept, after: Queue): Queue {
   return shown({ ...after, today: { ...after.today, tickets: all } })
 }
 
-/** The next number of the day; for the same id the same one, until it has been served. @returns undefined when all are taken */
+/**
+ * Issues the day's next number. The same id gets the same number until it is served.
+ * @returns undefined if all numbers are taken
+ */
 export function withTicket(kept: Kept, id: string, lane: Ticket['lane']): [Queue, ReturnsOf<typeof putTicket>] | undefined {
   const { today } = kept
   const number = today.tickets.find((one) => one.id === id)?.number ?? today.taken + 1
@@ -103,7 +112,7 @@ export function withTicket(kept: Kept, id: string, lane: Ticket['lane']): [Queue
   return [queue, { number, ahead: Math.max(0, place) }]
 }
 
-/** Whoever comes back after being skipped keeps their number, and with it their place. */
+/** Applies a desk's call action. A skipped visitor who returns keeps their number and position. */
 export function withCall(kept: Kept, { act, desk, number }: BodyOf<typeof callTicket>): Queue {
   const { today } = kept
   const each = (change: (one: Ticket) => Ticket | [], ahead = today.ahead) =>
@@ -118,5 +127,5 @@ export function withCall(kept: Kept, { act, desk, number }: BodyOf<typeof callTi
   }, next?.ahead)
 }
 
-/** What everybody may see: numbers alone. */
+/** Returns the public view of a queue: numbers only. */
 export const callsOf = ({ called, waiting, missed }: Queue) => ({ called, waiting: waiting.map(({ number }) => number), missed })

@@ -12,10 +12,10 @@ export const ratingLevels = vocabulary({
   VERY_BAD: { zh: '非常不满意', en: 'Not satisfied at all' },
 })
 
-/** 差评: the last two levels. Source: rule RATE-5. */
+/** Checks for a bad review (差评): one of the two lowest levels. Source: rule RATE-5. */
 export const isBad = (level: string): boolean => level === 'BAD' || level === 'VERY_BAD'
 
-/** What was good, or in a bad review what was not. */
+/** The aspects that a rating praises or, in a bad review, criticises. */
 export const ratingReasons = vocabulary({
   SPEED: { zh: '办得快慢', en: 'Speed' },
   MANNER: { zh: '服务态度', en: 'Manner' },
@@ -27,29 +27,32 @@ export const ratingReasons = vocabulary({
 
 export const Rating = z.object({
   /**
-   * `OPEN`: it may be rated · `GIVEN`: it was; how is never told, so nobody can be made to show it · `OVER`: too late · `NOT_HERE`: not on this device, which
-   * staff have used · `NONE`: it is not rated.
+   * - `OPEN`: the case can be rated.
+   * - `GIVEN`: already rated. The rating is never returned, so the user cannot be forced to show it.
+   * - `OVER`: the rating period has ended.
+   * - `NOT_HERE`: not allowed on this device, because staff have used it.
+   * - `NONE`: the case is not subject to rating.
    */
   state: z.enum(['OPEN', 'GIVEN', 'OVER', 'NOT_HERE', 'NONE']),
   words: Sentence,
   /** The last day on which it may be rated. */
   until: Day.nullable(),
-  /** Those that had a hand in it, the one that received it first: a bad review goes to one of them. */
+  /** The offices that worked on the case, the receiving office first. A bad review goes to one of them. */
   offices: z.array(z.object({ id: Id, name: z.string() })),
-  /** Is there a telephone to ring back? */
+  /** True if a phone number is available for a callback. */
   canRing: z.boolean(),
-  /** What became of a bad review. */
+  /** Status of the rectification case for a bad review. */
   order: z.object({ office: z.string(), stateWords: Sentence, due: Day.nullable(), answer: z.string().nullable() }).nullable(),
 })
 
 const Given = z.strictObject({
   level: z.enum(ratingLevels),
   reasons: z.array(z.enum(ratingReasons)).max(ratingReasons.length).default([]),
-  /** This and what follows with a bad review alone: nobody would read it otherwise. */
+  /** This and the following fields apply only to a bad review; staff would not read them otherwise. */
   words: text(500).default(''),
-  /** One of `offices`; the first unless told. */
+  /** One of `offices`. Default: the first. */
   officeId: Id.optional(),
-  /** The office is told name, telephone and case, and rings. */
+  /** True to give the office the user's name, phone and case for a callback. */
   mayRing: z.boolean().default(false),
 })
 
@@ -59,7 +62,7 @@ export const getRating = operation({
   id: 'ratings.getRating',
   method: 'GET',
   path: '/ratings/:caseId',
-  summary: { zh: '凭短信链接看能不能评价、差评办到哪一步', en: 'By the link: may it be rated, and what became of a bad review' },
+  summary: { zh: '凭短信链接查询评价状态和差评整改进度', en: "Get a case's rating status by SMS link" },
   access: { secret: true },
   params: idParams('caseId'),
   returns: Rating,
@@ -70,7 +73,7 @@ export const putRating = operation({
   id: 'ratings.putRating',
   method: 'PUT',
   path: '/ratings/:caseId',
-  summary: { zh: '凭短信链接评价', en: 'Rate by the link' },
+  summary: { zh: '凭短信链接提交评价', en: 'Rate a case by SMS link' },
   access: { secret: true },
   params: idParams('caseId'),
   body: Given,
@@ -82,7 +85,7 @@ export const getMyRating = operation({
   id: 'ratings.getMyRating',
   method: 'GET',
   path: '/me/cases/:caseId/rating',
-  summary: { zh: '我的办件能不能评价、差评办到哪一步', en: 'May my case be rated, and what became of a bad review' },
+  summary: { zh: '查询本人办件的评价状态和差评整改进度', en: 'Get the rating status of my case' },
   access: { self: true },
   params: idParams('caseId'),
   returns: Rating,
@@ -93,7 +96,7 @@ export const putMyRating = operation({
   id: 'ratings.putMyRating',
   method: 'PUT',
   path: '/me/cases/:caseId/rating',
-  summary: { zh: '评价我的办件', en: 'Rate my case' },
+  summary: { zh: '评价本人办件', en: 'Rate my case' },
   access: { self: true },
   params: idParams('caseId'),
   body: Given,
@@ -104,14 +107,14 @@ export const putMyRating = operation({
 const below = ['own', 'child'] as const
 export const atOffice = { may: 'handle:case', within: 'organisationId', expect: { CASE_OFFICER: below, AGENCY_HEAD: below } } as const
 
-/** Cases that ended in a month, at a place and below it. A department reads those of its government. */
+/** Selects the cases that ended in a month at an agency and below it. A department sees those of its government. */
 export const PlaceAndMonth = z.strictObject({
   month: Month.optional(),
-  /** A place below, instead of the office's own. */
+  /** A subordinate agency to use instead of the caller's own. */
   at: Id.optional(),
 })
 
-/** From the reader's own place down to the one that is counted. */
+/** The path from the caller's agency down to the selected one. */
 export const Trail = z.array(z.object({ id: Id, name: z.string() }))
 
 const RatingFigures = z.object({
@@ -121,7 +124,7 @@ const RatingFigures = z.object({
   closed: z.int(),
   /** Bad reviews against which an appeal was upheld. */
   excluded: z.int(),
-  /** Null until the month is published, and where so few have rated that they could be told, also by difference. Without those that are excluded. */
+  /** Null until the month is published, or if so few rated that they could be identified, even by subtraction. Omits excluded reviews. */
   given: z
     .object({
       rated: z.int(),
@@ -136,11 +139,14 @@ export const countRatings = operation({
   id: 'ratings.countRatings',
   method: 'GET',
   path: '/organisations/:organisationId/rating-numbers',
-  summary: { zh: '满意率和参评率', en: 'Satisfaction and the response rate' },
+  summary: { zh: '统计满意率和参评率', en: 'Get the satisfaction and response rates' },
   access: atOffice,
   params: idParams('organisationId'),
   query: PlaceAndMonth,
-  /** Without a month, the last that is published: none is while its cases can still be rated. `below` in the order of their codes, never of their numbers. */
+  /**
+   * Defaults to the last published month. A month is published only once its cases can no longer be rated. `below` is sorted by code, never
+   * ranked.
+   */
   returns: z.object({ month: Month, publishedOn: Day, trail: Trail, all: RatingFigures, below: z.array(RatingFigures) }),
   fails: ['NOT_FOUND'],
 })

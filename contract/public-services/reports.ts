@@ -1,11 +1,13 @@
-/** 随手拍 for residents. Nothing here asks who calls: a token made on the phone, an id and a secret, follows a report. */
+/**
+ * Reports (随手拍) for residents. No operation identifies the caller: a token (an id and a secret) generated on the phone tracks a report.
+ */
 import { z } from 'zod'
 import { File } from '../portal/files.ts'
 import { operation } from '../operation.ts'
 import { vocabulary } from '../vocabulary.ts'
 import { AreaCode, Day, Done, Id, idParams, line, Moment, page, PageQuery, Sentence, text } from '../schemas.ts'
 
-/** How a report came. */
+/** The channel through which a report arrived. */
 export const sources = vocabulary({
   PHONE: { zh: '随手拍', en: 'From a phone' },
   HELPED: { zh: '经本人同意代报', en: 'For somebody, with their consent' },
@@ -21,12 +23,12 @@ export const satisfaction = vocabulary({
 
 export const mostPhotos = 6
 
-/** Degrees east and north. */
+/** [longitude, latitude] in degrees. */
 export const ReportSpot = z.tuple([z.number().min(-180).max(180), z.number().min(-85).max(85)]).readonly()
 
 const Secret = z.string().regex(/^[\w-]{20,64}$/, '查询码是 20 到 64 位随机字符 / 20 to 64 random characters')
 
-/** Sealed: two people together open it. Messages go to the telephone at each step. */
+/** Stored encrypted; revealing it needs two people. The phone number gets a message at each step. */
 const Reporter = z.strictObject({
   name: text(60).default(''),
   phone: z
@@ -41,7 +43,7 @@ const Photos = z
   .default([])
 const Attached = z.object({ fileId: Id, name: z.string(), mediaType: z.string() })
 
-/** What everybody may know: no person, no house. Words and photos only after somebody at the centre has read them. */
+/** The public view, without any person or house. Text and photos appear only after the dispatch centre has reviewed them. */
 export const PublicReport = z.object({
   id: Id,
   number: z.string(),
@@ -49,24 +51,24 @@ export const PublicReport = z.object({
   state: z.string(),
   stateWords: Sentence,
   isOpen: z.boolean(),
-  /** The community; of a village with fewer than five reports, its township. */
+  /** The community or village, or its township if the village has fewer than five reports. */
   areaName: z.string(),
-  /** To about 200 metres, and in towns only. */
+  /** Rounded to about 200 metres. Given only in towns. */
   spot: ReportSpot.nullable(),
   summary: z.string(),
   photoIds: z.array(Id),
   unitName: z.string().nullable(),
   madeOn: Day,
   movedOn: Day,
-  /** By when the office that has it is to act. */
+  /** The handling office's deadline. */
   dueOn: Day.nullable(),
-  /** How many said 我也遇到. */
+  /** Number of residents who joined the report (我也遇到). */
   others: z.int(),
 })
 
 const Step = z.object({
   id: Id,
-  /** The day alone for those who joined. */
+  /** Residents who joined the report see only the date. */
   at: Moment.or(Day),
   words: Sentence,
   by: Sentence,
@@ -74,37 +76,39 @@ const Step = z.object({
   files: z.array(Attached),
 })
 
-/** What was told, and what became of it, the oldest first. */
+/** A report's content and its timeline (`line`), oldest first. */
 export const ReportStory = z.object({
   what: z.string(),
   address: z.string(),
   called: z.string(),
   before: z.array(Attached),
-  /** Of the last time it was done. */
+  /** Photos of the latest fix. */
   after: z.array(Attached),
-  /** Who has it now and until when, with the arithmetic; null once it has ended. */
+  /** The current handler and the deadline with its calculation; null once the report is closed. */
   now: Sentence.nullable(),
   late: z.boolean(),
   line: z.array(Step),
-  /** The last step at which somebody wrote something. */
+  /** The latest step that has a note. */
   said: Step.nullable(),
 })
 
 export const FollowedReport = ReportStory.extend({
   id: Id,
   number: z.string(),
-  /** `PERSON` for a complaint about somebody. */
+  /** `PERSON` for a complaint about a person. */
   category: z.string(),
   areaName: z.string(),
   stateWords: Sentence,
   isOpen: z.boolean(),
-  /** Somebody else reported it: the holder gets every answer, and reads of their words and photos what is public. */
+  /**
+   * True if the caller joined another resident's report. They get every reply, but only the public part of that resident's text and photos.
+   */
   joined: z.boolean(),
   others: z.int(),
   steps: z.array(z.string()),
-  /** Of the office that has it. */
+  /** The handling office's phone number. */
   phone: z.string(),
-  /** Each time that two people opened who reported it. */
+  /** Each time that two officials revealed the reporter's identity. */
   unsealed: z.array(z.object({ on: Day, office: z.string(), purpose: z.string() })),
 })
 
@@ -112,7 +116,7 @@ export const putReportFile = operation({
   id: 'reports.putReportFile',
   method: 'PUT',
   path: '/report-files/:fileId',
-  summary: { zh: '上传随手拍的照片或录音', en: 'Send a photo or a voice note for a report' },
+  summary: { zh: '上传随手拍的照片或录音', en: 'Upload a photo or voice note for a report' },
   access: { public: true },
   nameless: true,
   params: idParams('fileId'),
@@ -126,24 +130,24 @@ export const putReport = operation({
   id: 'reports.putReport',
   method: 'PUT',
   path: '/report-tokens/:tokenId',
-  summary: { zh: '反映一个问题', en: 'Report something' },
+  summary: { zh: '提交随手拍', en: 'Submit a report' },
   access: { public: true },
   nameless: true,
   params: idParams('tokenId'),
   body: z.strictObject({
     secret: Secret,
-    /** Proposed from the words unless told. */
+    /** Default: inferred from the description. */
     category: line(10).optional(),
     what: text(1000).default(''),
     fileIds: Photos,
-    /** A village, community or township; without it, the grid in which the spot lies says where it is. */
+    /** A village, community or township. Default: the area of the grid that contains `spot`. */
     areaCode: AreaCode.optional(),
     spot: ReportSpot.optional(),
     address: text(100).default(''),
     /** A pseudonym, which offices read. */
     called: text(20).default(''),
     reporter: Reporter.optional(),
-    /** Sent for somebody else, who has consented. */
+    /** True if submitted for another person, with their consent. */
     helped: z.boolean().default(false),
   }),
   returns: z.object({ number: z.string() }),
@@ -154,7 +158,7 @@ export const joinReport = operation({
   id: 'reports.joinReport',
   method: 'PUT',
   path: '/reports/:caseId/others/:tokenId',
-  summary: { zh: '我也遇到', en: 'Me too' },
+  summary: { zh: '加入已有的随手拍（我也遇到）', en: 'Join an existing report (“me too”)' },
   access: { public: true },
   nameless: true,
   params: idParams('caseId', 'tokenId'),
@@ -167,7 +171,7 @@ export const followReport = operation({
   id: 'reports.followReport',
   method: 'GET',
   path: '/report-tokens/:tokenId',
-  summary: { zh: '我反映的事办到哪一步', en: 'Where my report stands' },
+  summary: { zh: '查询本人随手拍的进度', en: 'Track my report' },
   access: { secret: true },
   nameless: true,
   params: idParams('tokenId'),
@@ -179,7 +183,7 @@ export const getFollowedFile = operation({
   id: 'reports.getFollowedFile',
   method: 'GET',
   path: '/report-tokens/:tokenId/files/:fileId',
-  summary: { zh: '我反映的事里的一张照片', en: 'A photo in my report' },
+  summary: { zh: '下载本人随手拍的照片', en: 'Download a photo of my report' },
   access: { secret: true },
   nameless: true,
   params: idParams('tokenId', 'fileId'),
@@ -191,12 +195,12 @@ export const answerReport = operation({
   id: 'reports.answerReport',
   method: 'PUT',
   path: '/report-tokens/:tokenId/steps/:entryId',
-  summary: { zh: '确认解决、说没解决或提出异议', en: 'Confirm it, say that it is not solved, or object' },
+  summary: { zh: '反馈是否解决或提出异议', en: "Confirm, reopen or object to a report's outcome" },
   access: { secret: true },
   nameless: true,
   params: idParams('tokenId', 'entryId'),
   body: z.strictObject({
-    /** `apart`: their report is not the same as the one it was joined to, and goes on by itself. */
+    /** `apart` separates the caller's report from the one that it was merged into. */
     step: z.enum(['confirm', 'reopen', 'dispute', 'object', 'apart']),
     verdict: z.enum(satisfaction).optional(),
     note: text(1000).default(''),
@@ -210,7 +214,7 @@ export const replaceReportSecret = operation({
   id: 'reports.replaceReportSecret',
   method: 'PUT',
   path: '/report-tokens/:tokenId/secret',
-  summary: { zh: '换一个查询链接，旧的作废', en: 'Another secret; the old one opens nothing any more' },
+  summary: { zh: '更换查询链接（原链接作废）', en: "Replace a report's secret and invalidate the old one" },
   access: { secret: true },
   nameless: true,
   params: idParams('tokenId'),
@@ -223,29 +227,32 @@ export const withdrawReport = operation({
   id: 'reports.withdrawReport',
   method: 'DELETE',
   path: '/report-tokens/:tokenId',
-  summary: { zh: '撤回，并删除我的姓名和电话', en: 'Withdraw, and erase my name and telephone' },
+  summary: { zh: '撤回随手拍并删除本人姓名和电话', en: 'Withdraw my report and erase my name and phone number' },
   access: { secret: true },
   nameless: true,
   params: idParams('tokenId'),
-  /** `erased`: words and photos are gone too. Offices keep them while others wait for the same, while it is checked, and of a complaint. */
+  /**
+   * `erased` is true if text and photos were deleted too. They are kept while other residents follow the report, while it is being checked,
+   * and for a complaint.
+   */
   returns: z.object({ erased: z.boolean() }),
   fails: ['NOT_FOUND', 'STALE_VERSION'],
 })
 
 export const getSurroundings = operation({
   id: 'reports.getSurroundings',
-  // A place stands in no address, and so in no log of a proxy.
+  // Uses POST so that the location does not appear in URLs or proxy logs.
   method: 'POST',
   path: '/report-surroundings',
-  summary: { zh: '这是哪里，附近已经反映了什么', en: 'Where this is, and what has been reported near it' },
+  summary: { zh: '查询所在位置及附近的随手拍', en: "Get a location's area and nearby reports" },
   access: { public: true },
   nameless: true,
   body: z.strictObject({ areaCode: AreaCode.optional(), spot: ReportSpot.optional() }),
   returns: z.object({
-    /** Null where no grid holds the spot. */
+    /** Null if no grid contains the spot. */
     area: z.object({ code: z.string(), name: z.string() }).nullable(),
     grid: z.string().nullable(),
-    /** Those still open, the nearest first. */
+    /** Open reports, nearest first. */
     near: z.array(PublicReport),
     /** How often each category was reported here lately. */
     before: z.record(z.string(), z.int()),
@@ -257,12 +264,12 @@ export const listPublicReports = operation({
   id: 'reports.listPublicReports',
   method: 'GET',
   path: '/reports',
-  summary: { zh: '一个地方反映了什么，办得怎样', en: 'What was reported in a place, and what became of it' },
+  summary: { zh: '查询指定地区公开的随手拍及办理情况', en: "List an area's public reports with their status" },
   access: { public: true },
   nameless: true,
   /** `area`: a county, township, village or community. */
   query: PageQuery.extend({ area: AreaCode, category: line(10).optional(), open: z.enum(['true', 'false']).optional() }),
-  /** `stationId`: whose register holds the grids of that place. */
+  /** `stationId` is the station whose register contains the area's grids. */
   returns: page(PublicReport).extend({ stationId: Id }),
 })
 
@@ -271,7 +278,7 @@ export const getPublicPhoto = operation({
   anySite: true,
   method: 'GET',
   path: '/reports/:caseId/photos/:fileId',
-  summary: { zh: '公开的一张照片', en: 'A photo that was published' },
+  summary: { zh: '下载已公开的随手拍照片', en: 'Download a published photo' },
   access: { public: true },
   nameless: true,
   params: idParams('caseId', 'fileId'),

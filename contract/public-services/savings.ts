@@ -4,12 +4,12 @@ import { operation } from '../operation.ts'
 import { atOffice, PlaceAndMonth, Trail } from './ratings.ts'
 import { Day, Id, idParams, Month, page, PageQuery, Sentence } from '../schemas.ts'
 
-/** What one trip costs by one wording of the rule SAVING-TRIP, in 分. */
+/** The cost of one trip in 分, under one version of the rule SAVING-TRIP. */
 const TripCost = z.object({
   version: z.string(),
   fare: z.int(),
   time: z.int(),
-  /** The document by which an area laid it down; null: an assumption of the platform, which nobody has surveyed. */
+  /** The local document that sets the cost; null for the platform's default, which is not based on a survey. */
   source: z.string().nullable(),
 })
 
@@ -19,7 +19,7 @@ export const Saving = z.object({
   number: z.string(),
   words: Sentence,
   closedOn: Day,
-  /** Trips that it took before there were stations, and that it still takes. */
+  /** Trips needed before stations existed, and trips needed now. */
   before: z.int(),
   now: z.int(),
   cost: TripCost,
@@ -27,14 +27,14 @@ export const Saving = z.object({
 })
 
 const sums = { cases: z.int(), trips: z.int(), fen: z.int() }
-/** `opens`: its cases can be listed; a prefecture and the province open into their places first. */
+/** `opens` is true if the cases can be listed. For a prefecture or the province, drill down to a lower area first. */
 const SavingFigures = z.object({ id: Id, name: z.string(), ...sums, opens: z.boolean() })
 
 export const countSavings = operation({
   id: 'ratings.countSavings',
   method: 'GET',
   path: '/organisations/:organisationId/saving-numbers',
-  summary: { zh: '群众少跑路省下的钱（估算）', en: 'What people saved on trips (an estimate)' },
+  summary: { zh: '统计群众少跑路节省的费用（估算）', en: "Get residents' estimated travel savings" },
   access: atOffice,
   params: idParams('organisationId'),
   query: PlaceAndMonth,
@@ -42,7 +42,7 @@ export const countSavings = operation({
     month: Month,
     trail: Trail,
     all: SavingFigures,
-    /** `all`, by the parameters that held for its cases. */
+    /** `all`, split by the cost parameters that applied. */
     costs: z.array(z.object({ cost: TripCost, ...sums })),
     below: z.array(SavingFigures),
   }),
@@ -53,7 +53,7 @@ export const listSavings = operation({
   id: 'ratings.listSavings',
   method: 'GET',
   path: '/organisations/:organisationId/savings',
-  summary: { zh: '估算里的每一件，和它的算式', en: 'Each case of the estimate, with its arithmetic' },
+  summary: { zh: '查询节省费用的估算明细', en: 'List the estimated saving of each case with its calculation' },
   access: atOffice,
   params: idParams('organisationId'),
   query: PageQuery.extend(PlaceAndMonth.shape),
@@ -65,10 +65,10 @@ export const listMySavings = operation({
   id: 'ratings.listMySavings',
   method: 'GET',
   path: '/me/cases/:caseId/savings',
-  summary: { zh: '我的办件少跑了几趟（估算）', en: 'Trips that my case saved (an estimate)' },
+  summary: { zh: '查询本人办件少跑的次数（估算）', en: 'Get the estimated trips that my case saved' },
   access: { self: true },
   params: idParams('caseId'),
-  /** One line; of one thing in life, one for each part that is done. */
+  /** One item, or one for each completed part of a life-event bundle (一件事). */
   returns: z.object({ items: z.array(Saving) }),
   fails: ['NOT_FOUND'],
 })

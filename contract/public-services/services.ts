@@ -1,4 +1,4 @@
-/** 政务服务事项: the catalogue as everybody reads it. An item is applied for as any procedure is (../core/cases.ts), under its `code`. */
+/** The public catalogue of service items (政务服务事项). Apply for an item under its `code`, like any procedure (../core/cases.ts). */
 import { z } from 'zod'
 import { operation } from '../operation.ts'
 import { getProcedure } from '../core/procedures.ts'
@@ -9,26 +9,26 @@ import { AreaCode, Day, Id, idParams, line, page, PageQuery, Sentence } from '..
 const Key = z.string().max(60)
 
 export const ItemRow = z.object({
-  /** That of its procedure: `service.…`, or `life.…` for one thing in life. */
+  /** The procedure code: `service.…`, or `life.…` for a life-event bundle (一件事). */
   code: z.string(),
   version: z.int(),
   name: Sentence,
   about: Sentence,
-  /** Its name in pinyin and by its initials. */
+  /** The name in pinyin and pinyin initials. */
   spelt: z.string(),
-  /** Keys of the words in `#procedures/services`; one thing in life has none of the first three. */
+  /** Keys of the labels in `#procedures/services`. The first three are null for a life-event bundle. */
   category: z.string().nullable(),
   type: z.string().nullable(),
   level: z.string().nullable(),
   status: z.string(),
   /** Decided on the spot. */
   instant: z.boolean(),
-  /** It only fills a demo. */
+  /** True for a demo-only item. */
   example: z.boolean(),
 })
 
 export const itemFilters = {
-  /** Words of its name or of what it is about, its pinyin, or the initials; the best first. */
+  /** Searches name, description, pinyin and initials. The best matches come first. */
   q: line(60).optional(),
   category: Key.optional(),
   type: Key.optional(),
@@ -43,7 +43,10 @@ export const listItems = operation({
   access: { public: true },
   query: PageQuery.extend({
     ...itemFilters,
-    /** `common`: what people ask for most · `offered`: all that are in use · `all`: also those suspended or cancelled, and new ones before their first day, whose status is `AHEAD`. */
+    /**
+     * `common`: the most requested items. `offered`: all active items. `all`: also suspended and cancelled items, and those not yet in
+     * force (status `AHEAD`).
+     */
     view: z.enum(['common', 'offered', 'all']).default('offered'),
   }),
   returns: page(ItemRow).extend({ total: z.int() }),
@@ -52,13 +55,13 @@ export const listItems = operation({
 const Paper = z.object({
   key: z.string(),
   name: Sentence,
-  /** The law that asks for it. */
+  /** The law that requires the document. */
   basis: z.string(),
-  /** The key of the situation in which alone it is needed. */
+  /** Key of the situation in which the document is required; null if it always is. */
   when: z.string().nullable(),
-  /** Why it need not be brought: a department holds it, or another item of the same form issues it. */
+  /** Why the applicant need not bring it: a department has it, or another item in the same form issues it. */
   spared: Sentence.nullable(),
-  /** It may be brought after the acceptance. */
+  /** True if it may be submitted after the application is accepted. */
   later: z.boolean(),
   original: z.boolean(),
 })
@@ -67,16 +70,16 @@ export const getItem = operation({
   id: 'services.getItem',
   method: 'GET',
   path: '/items/:code',
-  summary: { zh: '一个事项的办事指南', en: 'The guide of an item' },
+  summary: { zh: '查询事项的办事指南', en: "Get a service item's guide" },
   access: { public: true },
   params: z.strictObject({ code: Key }),
-  /** `area`: where somebody lives. `version`: today's unless told. */
+  /** `area` is where the applicant lives. `version` defaults to today's. */
   query: z.strictObject({ area: AreaCode.optional(), version: z.coerce.number().int().min(1).optional() }),
   returns: ItemRow.extend({
     from: Day,
     basis: z.array(z.string()),
     conditions: z.array(z.object({ says: Sentence, basis: z.string() })),
-    /** What papers depend on, by the keys of the answer `situations`. */
+    /** The situations that determine the required documents, keyed as in the form field `situations`. */
     situations: z.record(z.string(), Sentence),
     papers: z.array(Paper),
     /** In 分; empty: free of charge. */
@@ -84,15 +87,15 @@ export const getItem = operation({
     statutory: Sentence,
     /** Null: on the spot. */
     promised: Sentence.nullable(),
-    /** Their time is not counted. */
+    /** Special stages (特殊环节), whose time does not count towards the limit. */
     links: z.array(Sentence),
     deliveries: z.array(Sentence),
     results: z.array(Sentence),
     /** Journeys to the county town, before there were stations and now. */
     trips: z.object({ before: z.int(), now: z.int() }),
-    /** Of one thing in life. */
+    /** The items of a life-event bundle. */
     parts: z.array(z.object({ code: z.string(), name: Sentence })),
-    /** With `area`: the counters that receive it, the nearest first, then who `decides` it. */
+    /** If `area` is given: the receiving counters, nearest first, then the office that `decides`. */
     offices: z.array(
       z.object({
         id: z.string(),
@@ -112,14 +115,14 @@ export const listItemForms = operation({
   id: 'services.listItemForms',
   method: 'GET',
   path: '/item-forms',
-  summary: { zh: '在用事项的表格，供窗口断网时使用', en: 'The forms of the items in use, for a counter to keep' },
+  summary: { zh: '获取在用事项的表单（供窗口离线使用）', en: 'List the forms of active items for offline use at a counter' },
   access: { public: true },
   query: PageQuery,
-  /** Without examples. */
+  /** Excludes demo-only items. */
   returns: page(getProcedure.returns.extend({ spelt: z.string() })),
 })
 
-/** What the agent 代办员 does at a house. */
+/** Tasks of the station's agent (代办员) on a home visit. */
 export const errands = vocabulary({
   VISIT: { zh: '约了上门', en: 'Visit' },
   AGREE: { zh: '当面签委托', en: 'Have it signed' },
@@ -132,10 +135,10 @@ export const listRound = operation({
   id: 'services.listRound',
   method: 'GET',
   path: '/organisations/:organisationId/round',
-  summary: { zh: '上门清单：去哪几户，收什么、送什么', en: 'The round: which houses, and what is fetched or brought' },
+  summary: { zh: '查询上门服务清单', en: "List the agent's home visits and errands" },
   access: atOffice,
   params: idParams('organisationId'),
-  /** By house. Each is a case, and goes when its step is taken. */
+  /** Sorted by house. Each errand is a case and disappears once its step is taken. */
   returns: z.object({
     items: z.array(
       z.object({
@@ -146,7 +149,7 @@ export const listRound = operation({
         /** Empty unless one was given for the visit. */
         phone: z.string(),
         words: Sentence,
-        /** What is missing, asked for or held; may be empty. */
+        /** The missing, requested or retained items; may be empty. */
         what: Sentence,
         due: Day.nullable(),
       }),

@@ -1,4 +1,7 @@
-/** 服务站: what a station says of itself to everybody, and the queue at its counter. A ticket is a number: nothing says whose, or when it was called. */
+/**
+ * Service stations (服务站): public station details and the counter queue. A ticket is only a number; its owner and call time are not
+ * stored.
+ */
 import { z } from 'zod'
 import { Agency } from '../directory/agencies.ts'
 import { operation } from '../operation.ts'
@@ -6,7 +9,7 @@ import { roleNames } from '../roles.ts'
 import { vocabulary } from '../vocabulary.ts'
 import { Day, Id, idParams, Sentence } from '../schemas.ts'
 
-/** In the order in which they are called. Source: rule QUEUE-ORDER. */
+/** Queue lanes in calling order. Source: rule QUEUE-ORDER. */
 export const lanes = vocabulary({
   FIRST: { zh: '老人、残疾人', en: 'Old or disabled' },
   BOOKED: { zh: '有预约', en: 'Booked' },
@@ -24,35 +27,38 @@ export const ticketStates = vocabulary({
   MISSED: { zh: '过号', en: 'Skipped' },
 })
 export const mostDesks = 9
-/** Numbers of one day. */
+/** Maximum tickets per day. */
 export const mostTaken = 2000
-/** Calls of one number are counted no further. */
+/** Cap on a ticket's call counter. */
 export const mostCalls = 1_000_000
 
 const TicketNumber = z.int().min(1).max(9999)
 const Desk = z.int().min(1).max(mostDesks)
-/** Who is being served, by desk. `calls`: how often the number was called. */
+/** The ticket that each desk is serving. `calls` counts how often it was called. */
 const Called = z.array(z.object({ number: TicketNumber, desk: Desk, calls: z.int() }))
 
 export const getStation = operation({
   id: 'stations.getStation',
   method: 'GET',
   path: '/stations/:stationId',
-  summary: { zh: '一个服务站：时间、怎么走、无障碍、有哪些服务和岗位', en: 'One station: hours, the way, access, services and posts' },
+  summary: {
+    zh: '查询服务站的时间、路线、无障碍设施、服务和岗位',
+    en: "Get a station's hours, directions, accessibility, services and posts",
+  },
   access: { public: true },
   params: idParams('stationId'),
   returns: Agency.pick({ id: true, name: true, address: true, phone: true, hours: true, areaCode: true }).extend({
     /** The days of the week on which it is open; empty: official working days. */
     days: z.array(Sentence),
-    /** A closing that has not passed, with its last day. */
+    /** A current or upcoming closure; `until` is inclusive. */
     closed: z.object({ from: Day, until: Day }).nullable(),
     way: z.string(),
-    /** Null where the station has not said. */
+    /** Null if the station has not entered it. */
     wheelchair: Sentence.nullable(),
     offers: z.array(Sentence),
     /** How many hold each post there today; no names. */
     posts: z.array(z.object({ role: z.enum(roleNames), count: z.int() })),
-    /** Can a time be booked? Only at stations and centres where somebody holds a post. */
+    /** True if appointments can be booked, which needs a staffed station or centre. */
     books: z.boolean(),
   }),
   fails: ['NOT_FOUND'],
@@ -62,10 +68,10 @@ export const getCalls = operation({
   id: 'stations.getCalls',
   method: 'GET',
   path: '/stations/:stationId/calls',
-  summary: { zh: '正在叫的号，和后面的顺序', en: 'The numbers being called, and those that come next' },
+  summary: { zh: '查询当前叫号和等候顺序', en: 'Get the numbers being called and the waiting order' },
   access: { public: true },
   params: idParams('stationId'),
-  /** Lanes are not told: who is old or disabled is not for a screen. */
+  /** Omits the lanes, so that a public screen does not reveal who is old or disabled. */
   returns: z.object({ called: Called, waiting: z.array(TicketNumber), missed: z.array(TicketNumber) }),
 })
 
@@ -84,14 +90,14 @@ const Ticket = z.strictObject({
   calls: z.int().min(0).max(mostCalls),
 })
 
-/** The queue of one day, whole: whoever has it can go on without a network (queue.ts). */
+/** The complete queue state of one day, enough to continue offline (queue.ts). */
 const QueueDay = z
   .strictObject({
     day: Day,
     taken: z.int().min(0).max(mostTaken),
-    /** How many in a row have been called before whoever has waited longest. */
+    /** Consecutive calls that overtook the oldest ticket. */
     ahead: z.int().min(0).max(mostTaken),
-    /** Those that have not been served. */
+    /** The tickets not yet served. */
     tickets: z.array(Ticket).max(mostTaken),
   })
   .refine(
@@ -110,12 +116,12 @@ const QueueDay = z
 
 const Queue = z.object({
   called: Called,
-  /** As they will be called if nobody else comes. `due`: it has waited longest, and others have gone before it often enough. */
+  /** In calling order, assuming no new arrivals. `due`: the oldest ticket, which has been overtaken often enough. */
   waiting: z.array(z.object({ number: TicketNumber, lane: z.enum(lanes), due: z.boolean() })),
   missed: z.array(TicketNumber),
-  /** So many in a row may go before whoever has waited longest. */
+  /** Maximum consecutive calls that may overtake the oldest ticket. */
   mostAhead: z.int(),
-  /** The last seven days on which numbers were taken, the newest first. This is all that is kept. */
+  /** The last seven days with tickets, newest first. No other history is stored. */
   days: z.array(z.object({ day: Day, taken: z.int() })),
   today: QueueDay,
 })
@@ -124,18 +130,21 @@ export const getQueue = operation({
   id: 'stations.getQueue',
   method: 'GET',
   path: '/organisations/:organisationId/queue',
-  summary: { zh: '窗口今天的排队情况', en: 'Today’s queue at a counter' },
+  summary: { zh: '查询窗口当日排队情况', en: "Get today's queue at a counter" },
   access: atCounter,
   params: idParams('organisationId'),
   returns: Queue,
 })
 
-/** It takes the place of today's queue, unless that has given more numbers. One of another day changes nothing, nor one that leaps further than a day goes (queue.ts). */
+/**
+ * Replaces today's queue unless the stored one has issued more numbers. A queue from another day, or an implausibly large one, is ignored
+ * (queue.ts).
+ */
 export const putQueue = operation({
   id: 'stations.putQueue',
   method: 'PUT',
   path: '/organisations/:organisationId/queue',
-  summary: { zh: '交回没有网络时排的队', en: 'Hand back a queue that went on without a network' },
+  summary: { zh: '上传离线期间的排队数据', en: 'Upload a queue that continued offline' },
   access: atCounter,
   params: idParams('organisationId'),
   body: QueueDay,
@@ -146,7 +155,7 @@ export const putTicket = operation({
   id: 'stations.putTicket',
   method: 'PUT',
   path: '/organisations/:organisationId/tickets/:ticketId',
-  summary: { zh: '取一个号', en: 'Take a number' },
+  summary: { zh: '排队取号', en: 'Take a number' },
   access: atCounter,
   params: idParams('organisationId', 'ticketId'),
   body: z.strictObject({ lane: z.enum(lanes) }),
@@ -158,13 +167,16 @@ export const callTicket = operation({
   id: 'stations.callTicket',
   method: 'POST',
   path: '/organisations/:organisationId/calls',
-  summary: { zh: '叫下一位、再叫一次、过号，或让过号的回到队里', en: 'Call the next, call again, skip, or take back who was skipped' },
+  summary: { zh: '叫号、重呼、过号或恢复排队', en: 'Call, recall, skip or restore a ticket' },
   access: atCounter,
   params: idParams('organisationId'),
   body: z.strictObject({
     act: z.enum(callActs),
     desk: Desk,
-    /** With BACK the one that was skipped. Else the one that this desk sees, or null: if it has another by now, nothing happens, so a call sent twice skips nobody. */
+    /**
+     * For BACK, the skipped number. Otherwise the number that the desk currently shows, or null. If the desk has moved on, nothing happens,
+     * so a duplicate request skips no ticket.
+     */
     number: TicketNumber.nullable(),
   }),
   returns: Queue,

@@ -1,4 +1,4 @@
-/** Talent 人才, as its holder sees it. Applying and claiming are cases (contract/core/cases.ts). */
+/** The talent card (人才) as its holder sees it. Applications and benefit claims are cases (contract/core/cases.ts). */
 import { z } from 'zod'
 import { operation } from '../operation.ts'
 import { Day, Id, Sentence } from '../schemas.ts'
@@ -10,11 +10,11 @@ const Policy = z.object({
   gives: Sentence,
   holds: z.boolean(),
   why: Sentence,
-  /** The time it may take once a contact was named. */
+  /** The time limit, counted from when a contact person is assigned. */
   takes: Sentence,
-  /** The document that promises it; null where it is only an example. */
+  /** The document that grants the benefit; null for an example. */
   source: Sentence.nullable(),
-  /** The case in which it is being done. */
+  /** The case that handles the holder's claim. */
   claimed: z.object({ caseId: Id, stands: Sentence, dueOn: Day.nullable(), contact: z.string(), telephone: z.string() }).nullable(),
 })
 
@@ -22,10 +22,10 @@ export const getMyTalentCard = operation({
   id: 'talents.getMyCard',
   method: 'GET',
   path: '/me/talent-card',
-  summary: { zh: '我的人才服务卡和可以享受的服务', en: 'My talent card, and what I may claim by it' },
+  summary: { zh: '查询本人的人才服务卡和可享受的服务', en: 'Get my talent card and its benefits' },
   access: { self: true },
   returns: z.object({
-    /** Null without one that is valid today. */
+    /** Null if the caller has no card that is valid today. */
     card: z.object({ caseId: Id, holder: z.string(), track: Sentence, validUntil: Day.nullable(), policies: z.array(Policy) }).nullable(),
   }),
 })

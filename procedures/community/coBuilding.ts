@@ -1,4 +1,7 @@
-/** 双报到 of a unit: while its agreement with a community holds it is a co-building unit there, and can be called by a whistle. */
+/**
+ * 双报到 for units. While its agreement with a community is in force, a unit is a co-building unit there and can be called by a whistle
+ * (吹哨).
+ */
 import { procedure } from '../engine/procedure.ts'
 import { community, reason, withUnits } from './community.ts'
 

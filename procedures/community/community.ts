@@ -1,4 +1,4 @@
-/** What the procedures of a community have in common: where they stand on the console, and questions that several ask. */
+/** Console groups, fields and forms shared by the community procedures. */
 import type { Field, Form } from '../engine/procedure.ts'
 
 export const withUnits = { area: 'governance', group: { zh: '吹哨和共建', en: 'Whistle and co-building' } } as const
@@ -12,7 +12,7 @@ export const community = {
   listed: true,
 } as const satisfies Field
 
-/** Needs and resources are told in the same words, so that they can be matched. */
+/** Needs and resources use the same categories, so that they can be matched. */
 export const kindsOfHelp = {
   REPAIR: { zh: '维修施工', en: 'Repairs' },
   CLEANING: { zh: '环境卫生', en: 'Cleaning' },

@@ -1,4 +1,7 @@
-/** 需求、项目清单: a need becomes a project when a unit takes it on with a resource. Residents read what it cost, and are heard before it ends. */
+/**
+ * Needs and projects (需求、项目清单). A need becomes a project when a unit accepts it and provides a resource. Residents can see the cost
+ * and comment before the project closes.
+ */
 import { procedure } from '../engine/procedure.ts'
 import { kindsOfHelp, plan, reason, result, timesOfHelp, verdict, withUnits } from './community.ts'
 

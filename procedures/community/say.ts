@@ -1,4 +1,7 @@
-/** 居民意见 on a topic or a project. The community answers first, so that nothing is shown that insults or names somebody. */
+/**
+ * Residents' comments (居民意见) on a topic or project. The community replies before a comment is published, so that it can withhold
+ * comments that insult or name a person.
+ */
 import type { LocalizedText } from '#rules'
 import { type Procedure, procedure } from '../engine/procedure.ts'
 import { reason } from './community.ts'

@@ -1,4 +1,7 @@
-/** 社区议事: what keeps coming back is discussed, planned, done and reviewed, all in sight of the residents. */
+/**
+ * Neighbourhood topics (社区议事). The community discusses a recurring problem, makes a plan, carries it out and reviews the result.
+ * Residents can see each stage.
+ */
 import { procedure } from '../engine/procedure.ts'
 import { plan, reason, result, verdict, withResidents } from './community.ts'
 

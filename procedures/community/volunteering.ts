@@ -1,4 +1,7 @@
-/** 双报到 of a member, and volunteer hours. Members alone begin either, and their branch has no part in it. Source: 志愿服务条例 3, 19. */
+/**
+ * 双报到 for members, and volunteer hours. Only the member can open these cases, and the branch is not involved. Source: 志愿服务条例 3,
+ * 19.
+ */
 import { procedure } from '../engine/procedure.ts'
 import { community, kindsOfHelp, reason, timesOfHelp, withResidents } from './community.ts'
 

@@ -1,4 +1,7 @@
-/** 吹哨报到: a community or township calls departments and co-building units. If one refuses, the caller’s superior rules, and the ruling binds. Each unit goes at its own pace, also meanwhile. */
+/**
+ * Whistle (吹哨报到): a community or township calls departments and co-building units for help. If a unit refuses, the caller's superior
+ * makes a binding ruling. Each unit progresses independently, even while a ruling is pending.
+ */
 import { type Form, procedure } from '../engine/procedure.ts'
 import { reason, result, verdict, withUnits } from './community.ts'
 
@@ -13,7 +16,7 @@ const called = {
 const units = ['unit', 'second', 'third', 'fourth'] as const
 const underWay = ['CALLED', 'DISPUTED', 'COMING', 'WORKING'] as const
 
-/** Under way: the time depends on the kind of call, and whoever called keeps it in sight. */
+/** Builds the settings of an active state: the time limit depends on the kind of call, and the caller follows the case. */
 const running = (time: string) =>
   ({
     followedBy: ['caller'],
@@ -105,7 +108,7 @@ export const whistle = procedure({
       from: 'CALLED',
       by: units,
       to: 'DISPUTED',
-      // In an emergency everybody goes first; whose it was is settled afterwards.
+      // A unit cannot refuse an emergency call. Responsibility is settled afterwards.
       when: 'answers.kind != "EMERGENCY"',
       form: 'reason',
       anytime: true,

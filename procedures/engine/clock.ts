@@ -1,12 +1,17 @@
 /**
- * How long something may take. A clock is a budget and a ledger of stops, never a due date that is pushed about. A day counts when the clock runs at its end:
- * the day of the event does not, nor does the day on which a stop begins; the day on which it ends does. Working days follow the State Council's notice and
- * the local holidays of autonomous areas. A time in days or months that would end on a day of rest ends on the next working day. Source: 行政许可法 82, 45, 民法典 203.
+ * Deadline calculation. A due date is always derived from a time limit and a list of pauses; it is never adjusted in place.
+ *
+ * A day counts if the clock is running at the end of it. The day of the starting event and the day a pause begins do not count; the day a
+ * pause ends does. Working days follow the State Council's notice and the local holidays of autonomous areas. A limit in days or months
+ * that would end on a non-working day ends on the next working day. Source: 行政许可法 82, 45, 民法典 203.
  */
 import { addDays, addMonths, cite, dayOf, daysFrom, rule, type LocalizedText, type RuleContext, workDay } from '#rules'
 import type { TimeRule, Within } from './procedure.ts'
 
-/** Minutes and hours (紧急工作时) run day and night, holidays too; working hours (工作时) while offices are open. Source: CJ/T 315-2009. */
+/**
+ * Minutes and hours (紧急工作时) run continuously, including holidays. Working hours (工作时) run only during office hours. Source: CJ/T
+ * 315-2009.
+ */
 export const units = ['minutes', 'hours', 'workingHours', 'workingDays', 'days', 'months'] as const
 
 export interface Time {
@@ -14,7 +19,7 @@ export interface Time {
   unit: (typeof units)[number]
 }
 
-/** A stop from one day to another, on which the clock runs again; null: it still stands. */
+/** A pause of the clock. `until` is the day the clock resumes, or null while it is still paused. */
 export interface Stop {
   from: string
   until: string | null
@@ -22,11 +27,14 @@ export interface Stop {
 
 export interface Due {
   day: string
-  /** A holiday on the way has not been published yet, so the day may change. */
+  /** The holidays in this period are not all published yet, so the date may change. */
   provisional: boolean
 }
 
-/** @throws Error when the rules state no such time: a mistake of the definition */
+/**
+ * Resolves a reference to the time limit that applies on a date in a region.
+ * @throws Error if the rule has no such limit, which is a bug in the definition
+ */
 export function timeOf(reference: Within, when: RuleContext): Time {
   if (typeof reference !== 'string') return { n: reference.n, unit: reference.unit }
   const [ruleId = '', name = ''] = reference.split('.')
@@ -38,7 +46,10 @@ export function timeOf(reference: Within, when: RuleContext): Time {
   throw new Error(`${ruleId} states no time “${name}”`)
 }
 
-/** The days before a time runs out on which somebody is reminded, the longest first. @throws Error when the rules state none */
+/**
+ * Returns how many days before a deadline each reminder is sent, in descending order.
+ * @throws Error if the rule has no such list
+ */
 export function remindDaysOf(reference: TimeRule, when: RuleContext): number[] {
   const [ruleId = '', name = ''] = reference.split('.')
   const days = rule(ruleId, when).params[name]
@@ -57,21 +68,25 @@ const unitWords: Readonly<Record<Time['unit'], (n: number) => LocalizedText>> = 
 
 export const timeInWords = ({ n, unit }: Time): LocalizedText => unitWords[unit](n)
 
-/** Where a time is laid down: 《…》第二条. */
+/** Returns the citation for a time limit, such as 《…》第二条. */
 export const sourceOf = (reference: Within): LocalizedText =>
   typeof reference === 'string' ? cite(reference.split('.')[0] ?? '') : reference.source
 
 const natural = { working: true, provisional: false }
 
-/** The next working day of a place after this one, or so many later. */
+/** Returns the nth working day after `day` in the county `at`. */
 export const nextWorkingDay = (day: string, at: string, n = 1): string => dueAfter(day, { n, unit: 'workingDays' }, [], at)?.day ?? day
 
-/** Does it end at a moment rather than with a day? */
+/** Checks whether a limit ends at an exact time instead of at the end of a day. */
 export const isExact = ({ unit }: Time): boolean => unit === 'minutes' || unit === 'hours' || unit === 'workingHours'
 
 const hourMilliseconds = 3_600_000
 
-/** The moment at which a time ends that `isExact`. @param since a moment, ISO 8601 @param at county code */
+/**
+ * Calculates when a limit in minutes or hours ends (see `isExact`).
+ * @param since start time, ISO 8601
+ * @param at county code
+ */
 export function momentAfter(since: string, { n, unit }: Time, at: string): Date {
   const begun = Date.parse(since)
   let left = n * (unit === 'minutes' ? 60_000 : hourMilliseconds)
@@ -91,9 +106,10 @@ export function momentAfter(since: string, { n, unit }: Time, at: string): Date 
 }
 
 /**
- * The last day of a time that began on `since`; minutes begin at a moment (ISO 8601): half an hour from 23:45 is over on the next day.
+ * Calculates the last day of a time limit.
+ * @param since start date, or an ISO 8601 timestamp for minutes and hours: 30 minutes from 23:45 end on the next day
  * @param at county code
- * @returns null while the clock stands still
+ * @returns null while the clock is paused
  */
 export function dueAfter(since: string, { n, unit }: Time, stops: readonly Stop[], at: string): Due | null {
   if (isExact({ n, unit })) return { day: dayOf(momentAfter(since, { n, unit }, at)), provisional: false }

@@ -1,4 +1,4 @@
-/** A checked condition as it is run, on the phone and on the server alike: a small tree made from the CEL text (conditions.ts), without the CEL library. */
+/** An expression tree compiled from CEL text by conditions.ts. The phone and the server both evaluate it without the CEL library. */
 export type CompiledCondition = readonly [op: string, ...args: unknown[]]
 
 type Names = Readonly<Record<string, unknown>>
@@ -19,7 +19,10 @@ const two: Readonly<Record<string, (a: never, b: never) => unknown>> = {
   contains: (a: string, b: string) => a.includes(b),
 }
 
-/** What asks for an answer that is not there yet is unknown, which is not yes. @throws Error on a tree that `conditions.ts` did not make */
+/**
+ * Evaluates an expression tree. A comparison with a missing answer gives undefined, which does not count as true.
+ * @throws Error on an operation that `conditions.ts` does not produce
+ */
 export function run(node: CompiledCondition, names: Names): unknown {
   const [op, a, b, c] = node as readonly [string, CompiledCondition, CompiledCondition, CompiledCondition]
   const of = (part: CompiledCondition) => run(part, names)

@@ -1,6 +1,6 @@
 /**
- * Conditions as officials may write them: CEL, checked against the forms, without regular expressions and loops, so that each ends at once. The checked
- * text becomes the tree that `compiledCondition.ts` runs everywhere.
+ * Compiles the conditions that officials write in CEL, and type-checks them against the forms. Regular expressions and loops are forbidden,
+ * so evaluation is always fast. The result is the tree that `compiledCondition.ts` evaluates.
  */
 import { Environment } from '@marcbachmann/cel-js'
 import type { LocalizedText } from '#rules'
@@ -8,7 +8,7 @@ import type { CompiledCondition } from './compiledCondition.ts'
 import type { Condition, Field, Form, Procedure, Step } from './procedure.ts'
 import type { Register } from './register.ts'
 
-/** `person` and `member` are left out: what is known of people decides nothing but by their age. */
+/** `person` and `member` are omitted on purpose: a condition may depend on a person's age, but not on their identity. */
 const celOf: Partial<Record<Field['type'], string>> = {
   text: 'string',
   number: 'double',
@@ -31,14 +31,14 @@ const functions = ['size', 'startsWith', 'contains']
 
 export interface Trouble {
   says: LocalizedText
-  /** The characters it speaks of. */
+  /** Start of the error in the condition text, as a character offset. */
   from: number
   to: number
 }
 
 export interface Checked {
   troubles: readonly Trouble[]
-  /** The answers it asks for. */
+  /** The fields that the condition reads. */
   fields: ReadonlySet<string>
   carried: CompiledCondition
 }
@@ -47,7 +47,7 @@ const nothing = { fields: new Set<string>(), carried: ['value', false] as const 
 
 const notHere = (what: string): LocalizedText => ({ zh: `这里不能用“${what}”`, en: `“${what}” is not used here` })
 
-/** Checks conditions over the answers of these forms. */
+/** Creates a function that checks and compiles conditions against the fields of these forms. */
 export function checker(forms: Readonly<Record<string, Form>>): (condition: Condition, gives?: 'bool' | 'double') => Checked {
   const schema: Record<string, string> = {}
   for (const [key, { type }] of Object.values(forms).flatMap((form) => Object.entries(form))) {
@@ -102,7 +102,7 @@ function check(environment: Environment, condition: Condition, gives: 'bool' | '
 const each = <From, To>(all: Readonly<Record<string, From>>, make: (one: From) => To) =>
   Object.fromEntries(Object.entries(all).map(([key, one]) => [key, make(one)]))
 
-/** What makes trees of the conditions over these forms. @throws Error with the place of the first mistake in a condition */
+/** Creates the compile functions for these forms. They throw an Error with the position of the first mistake in a condition. */
 function carrying(code: string, forms: Readonly<Record<string, Form>>) {
   const checked = checker(forms)
   const carry = (condition: Condition, gives?: 'double'): CompiledCondition => {
@@ -120,7 +120,10 @@ function carrying(code: string, forms: Readonly<Record<string, Form>>) {
   return { carry, form: (fields: Form): Form<CompiledCondition> => each(fields, field) }
 }
 
-/** The procedure with its conditions as trees. @throws Error with the place of the first mistake in a condition */
+/**
+ * Compiles all conditions of a procedure.
+ * @throws Error with the position of the first mistake in a condition
+ */
 export function compile(procedure: Procedure): Procedure<CompiledCondition> {
   const { carry, form } = carrying(procedure.code, procedure.forms)
   const step = ({ when, whenBy, to, ...rest }: Step): Step<CompiledCondition> => ({
@@ -132,12 +135,12 @@ export function compile(procedure: Procedure): Procedure<CompiledCondition> {
   return { ...procedure, forms: each(procedure.forms, form), steps: each(procedure.steps, step) }
 }
 
-/** The same of a register. */
+/** Compiles all conditions of a register. */
 export const compileRegister = (declared: Register): Register<CompiledCondition> => ({
   ...declared,
   fields: carrying(declared.code, { fields: declared.fields }).form(declared.fields),
 })
 
-/** `answers.age >»= 60«: …`. */
+/** Formats an error and marks its position: `answers.age >»= 60«: …`. */
 export const pointAt = (condition: Condition, { says, from, to }: Trouble): string =>
   `${condition.slice(0, from)}»${condition.slice(from, to)}«${condition.slice(to)}: ${says.en}`

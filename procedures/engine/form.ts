@@ -1,4 +1,4 @@
-/** Which questions of a form are asked now, and what is wrong with an answer, in one sentence each. The same on phone, console, paper and server. */
+/** Form logic: which fields are visible, and validation with one message per error. Shared by the phone, console, PDFs and server. */
 import { checkIdentityNumber, isDay, type LocalizedText } from '#rules'
 import { type CompiledCondition, holds, run } from './compiledCondition.ts'
 import { encloses, isOutline, metresBetween, isSpot, mostCorners } from './ground.ts'
@@ -9,17 +9,17 @@ export type Answers = Readonly<Record<string, unknown>>
 
 const longest = { answer: 2000, article: 20_000 }
 
-/** Full years of age on a day, by the date in the identity number. Source: GB 11643-1999. */
+/** Calculates the age in full years on a day, from the birth date in the identity number. Source: GB 11643-1999. */
 export function ageOn(identityNumber: string, day: string): number {
   const born = `${identityNumber.slice(6, 10)}-${identityNumber.slice(10, 12)}-${identityNumber.slice(12, 14)}`
   return Number(day.slice(0, 4)) - Number(born.slice(0, 4)) - (day.slice(5) < born.slice(5) ? 1 : 0)
 }
 
-/** Is it known without being asked? */
+/** Checks whether the system supplies the field's value, so that the user is not asked. */
 export const isKnown = ({ ageOf, reckoned, brought }: Pick<Field<unknown>, 'ageOf' | 'reckoned' | 'brought'>): boolean =>
   (ageOf ?? reckoned ?? brought) !== undefined
 
-/** What is asked, given what has been answered. An answer to what is not asked counts for nothing, so neither does what depends on it. */
+/** Returns the fields to ask, given the answers so far. The answer to a hidden field is ignored in the conditions of later fields. */
 export function asked(form: Form<CompiledCondition>, answers: Answers): [key: string, field: Field<CompiledCondition>][] {
   const known: Record<string, unknown> = { ...answers }
   return Object.entries(form).filter(([key, field]) => {
@@ -31,29 +31,29 @@ export function asked(form: Form<CompiledCondition>, answers: Answers): [key: st
 }
 
 export const isChosen = (value: unknown): value is Chosen => consistsOf(value, 'entryId', 'name', 'organisationId')
-/** A text that is `brought` may come in both languages. */
+/** Checks for a bilingual text. A module may supply one for a `brought` text field. */
 export const isSentence = (value: unknown): value is LocalizedText => consistsOf(value, 'zh', 'en')
 export const isMember = (value: unknown): value is Member => consistsOf(value, 'memberId', 'name')
 
-/** Answers that name a member. */
+/** Returns the answers that refer to a member. */
 export const membersIn = (answers: Answers): [field: string, member: Member][] =>
   Object.entries(answers).flatMap(([field, value]): [string, Member][] => (isMember(value) ? [[field, value]] : []))
 
 const longestFileName = 200
 const isAttached = (value: unknown): value is Attached =>
   consistsOf(value, 'fileId', 'name', 'mediaType') && (value as Attached).name.length <= longestFileName
-/** So many files one answer may hold. */
+/** Maximum number of files in one answer. */
 export const mostOf = { files: 9, pages: 100 }
 
-/** Files that answers carry. */
+/** Returns all files attached to the answers. */
 export const filesIn = (answers: Answers): Attached[] =>
   Object.values(answers).flatMap((value) => (Array.isArray(value) ? (value as unknown[]).filter(isAttached) : []))
 
-/** Answers that name something on record. */
+/** Returns the answers that refer to an existing record. */
 export const chosenIn = (answers: Answers): [field: string, chosen: Chosen][] =>
   Object.entries(answers).flatMap(([field, value]): [string, Chosen][] => (isChosen(value) ? [[field, value]] : []))
 
-/** What a case is called among others of its kind: the first answer that lists show, else what all of them are. */
+/** Returns a case's title: the answer to the first `listed` text field of the opening form, or else the procedure's name. */
 export function calledIn(
   { forms, opens, words }: Pick<Procedure<CompiledCondition>, 'forms' | 'opens' | 'words'>,
   answers: Answers,
@@ -62,7 +62,7 @@ export function calledIn(
   return typeof answers[key] === 'string' ? answers[key] : words.zh
 }
 
-/** The latest answer to each question, of forms in the order in which they were answered; one that is filled in again takes the place of itself. */
+/** Merges form submissions, given oldest first, into the latest answer per field. A resubmitted form replaces all its earlier answers. */
 export function latestOf(said: readonly { form: Form<unknown>; answers: Answers }[]): Answers {
   let known: Answers = {}
   for (const { form, answers } of said)
@@ -70,11 +70,15 @@ export function latestOf(said: readonly { form: Form<unknown>; answers: Answers 
   return known
 }
 
-/** Answers to what was asked and nothing else. */
+/** Returns only the non-empty answers to visible fields. */
 export const given = (form: Form<CompiledCondition>, answers: Answers): Record<string, unknown> =>
   Object.fromEntries(asked(form, answers).flatMap(([key]): [string, unknown][] => (isEmpty(answers[key]) ? [] : [[key, answers[key]]])))
 
-/** The same with what follows from them. @param day of the answer, YYYY-MM-DD @param brought what the platform knows */
+/**
+ * Returns the answers to visible fields plus derived values.
+ * @param day submission date, YYYY-MM-DD
+ * @param brought values supplied by the platform
+ */
 export function filled(form: Form<CompiledCondition>, answers: Answers, day: string, brought: Answers = {}): Answers {
   const all = { ...given(form, answers), ...brought }
   for (const [key, { ageOf, reckoned }] of Object.entries(form)) {
@@ -92,15 +96,15 @@ export const isEmpty = (value: unknown): boolean =>
   (typeof value === 'string' && value.trim() === '') ||
   (Array.isArray(value) && value.length === 0)
 
-/** Who answers when. Without `today` only the answers themselves are judged. */
+/** Context of a submission. Without `today`, dates are not checked for being in the past or future. */
 interface Answering {
   /** YYYY-MM-DD. */
   today?: string | undefined
-  /** An office also writes down later what was said. */
+  /** True for office staff. They may record a request afterwards, so `notBefore` does not apply to them. */
   byOffice?: boolean
 }
 
-/** What is wrong with one answer; undefined when nothing is. */
+/** Validates one answer. Returns the error message, or undefined if it is valid. */
 export function amissIn(key: string, field: Field<CompiledCondition>, answers: Answers, by: Answering = {}): LocalizedText | undefined {
   const { words, optional, must } = field
   const value = answers[key]
@@ -118,7 +122,7 @@ function untimely({ words, short = words, notBefore, lies }: Field<CompiledCondi
   return undefined
 }
 
-/** So many characters a text may have. */
+/** Returns the maximum length of a text field, in characters. */
 export const longestOf = ({ long }: { long?: true | undefined }): number => longest[long === true ? 'article' : 'answer']
 
 function misshapen(field: Field<CompiledCondition>, value: unknown): LocalizedText | undefined {
@@ -159,7 +163,7 @@ function misshapen(field: Field<CompiledCondition>, value: unknown): LocalizedTe
 }
 
 const widestMetres = 50_000
-/** Ten thousand million yuan, in 分. */
+/** Ten billion yuan, in 分. */
 const mostMoney = 1e12
 
 function numberAmiss({ words, type, between, fractions }: Field<CompiledCondition>, value: unknown): LocalizedText | undefined {
@@ -196,7 +200,10 @@ function personAmiss({ name, identityNumber, phone }: Person): LocalizedText | u
     : say('手机号是11位数字；没有可以不填', 'A mobile number has 11 digits; leave it empty without one')
 }
 
-/** The first thing that is wrong with a form, and where. @param before what was answered to earlier forms */
+/**
+ * Returns the first validation error in a form and its field.
+ * @param before answers to earlier forms
+ */
 export function findViolation(
   form: Form<CompiledCondition>,
   answers: Answers,
@@ -206,7 +213,7 @@ export function findViolation(
   const earlier = Object.fromEntries(Object.entries(before).filter(([key]) => !Object.hasOwn(form, key)))
   const unknown = Object.keys(answers).find((key) => !Object.hasOwn(form, key))
   if (unknown !== undefined) return { key: unknown, sentence: say(`表里没有“${unknown}”这一项`, `The form does not ask for “${unknown}”`) }
-  // Conditions are asked of answers that have their shape.
+  // Check types first, because conditions assume well-formed answers.
   for (const [key, field] of Object.entries(form)) {
     const sentence = isEmpty(answers[key]) ? undefined : misshapen(field, answers[key])
     if (sentence !== undefined) return { key, sentence }

@@ -4,22 +4,22 @@ import { isSpot, type Outline, rounded } from './ground.ts'
 
 export interface Boundary {
   name: string
-  /** Of the area that it bounds, in twelve digits, where the file says it. */
+  /** The 12-digit area code, if the file has one. */
   code: string | null
-  /** All its parts and holes. */
+  /** The outer rings and holes of all its polygons. */
   rings: Outline[]
 }
 
 const listOf = (value: unknown): unknown[] => (Array.isArray(value) ? value : [])
 const partsOf = (value: unknown) => (value ?? {}) as Record<string, unknown>
 
-/** The first property with one of these names that says something. */
+/** Returns the first of these properties that is a string or number. Also tries the upper-case names. */
 function property(properties: unknown, names: string[]): string {
   const values = names.flatMap((name) => [partsOf(properties)[name], partsOf(properties)[name.toUpperCase()]])
   return String(values.find((value) => typeof value === 'string' || typeof value === 'number') ?? '')
 }
 
-/** Without heights, and without the last corner where it repeats the first. Empty when it is no ring. */
+/** Parses a ring, dropping altitudes and a last point that repeats the first. Returns an empty list if a point is invalid. */
 function ringOf(ring: unknown): Outline {
   const corners = listOf(ring).map((corner): unknown => listOf(corner).slice(0, 2))
   if (!corners.every(isSpot)) return []
@@ -38,7 +38,7 @@ function boundaryOf(feature: unknown): Boundary {
   }
 }
 
-/** @returns at least one boundary, or what is wrong with the file */
+/** @returns at least one boundary, or an error message */
 export function boundariesIn(text: string): Boundary[] | LocalizedText {
   let file: unknown
   try {

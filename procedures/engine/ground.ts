@@ -1,8 +1,11 @@
-/** Places on the ground: one that somebody chose, never a trail. Degrees east and north (CGCS2000, which is WGS 84 to within a metre), in the order of GeoJSON. */
+/**
+ * A map point chosen by a user; movements are never tracked. Longitude and latitude in degrees, in GeoJSON order. The datum is CGCS2000,
+ * which matches WGS 84 to within a metre.
+ */
 
 export type Spot = readonly [east: number, north: number]
 
-/** The corners of an area, either way round; the last is joined to the first. */
+/** The vertices of a polygon, in either direction. The last connects to the first. */
 export type Outline = readonly Spot[]
 
 export const mostCorners = 500
@@ -13,21 +16,21 @@ export const isSpot = (value: unknown): value is Spot =>
 export const isOutline = (value: unknown): value is Outline =>
   Array.isArray(value) && value.length >= 3 && value.length <= mostCorners && value.every(isSpot)
 
-/** Of one degree northwards. */
+/** Length of one degree of latitude. */
 export const degreeMetres = 111_195
 
-/** As the crow flies; right to one in a thousand within a county. */
+/** Calculates the straight-line distance. Accurate to 0.1% within a county. */
 export const metresBetween = ([e1, n1]: Spot, [e2, n2]: Spot): number =>
   Math.hypot((e1 - e2) * Math.cos(((n1 + n2) * Math.PI) / 360), n1 - n2) * degreeMetres
 
-/** To six decimals, which is a hand's breadth. */
+/** Rounds to six decimals, about 10 cm. */
 export const rounded = ([east, north]: Spot): Spot => [Number(east.toFixed(6)), Number(north.toFixed(6))]
 
-/** On which side of the line from a to b does c lie? 0: on it, as far as numbers can tell. */
+/** Returns 1 if c is left of the line from a to b, -1 if it is right of it, and 0 if it is on it (within rounding error). */
 const sideOf = (a: Spot, b: Spot, c: Spot): number =>
   Math.sign(Math.round(((b[0] - a[0]) * (c[1] - a[1]) - (b[1] - a[1]) * (c[0] - a[0])) * 1e12))
 
-/** Does it enclose ground, with no edge crossing another? Compares each edge with each. */
+/** Checks that a polygon has an area and that no edges cross. Takes O(n²) time. */
 export function encloses(outline: Outline): boolean {
   const edges = outline.map((from, n) => ({ from, to: outline[(n + 1) % outline.length] ?? from }))
   type Edge = (typeof edges)[number]
@@ -38,10 +41,10 @@ export function encloses(outline: Outline): boolean {
   )
 }
 
-/** The spots in an answer: one, the corners of an outline, or none. */
+/** Returns the points in an answer: one for a spot, the vertices for an outline, otherwise none. */
 export const spotsIn = (value: unknown): Spot[] => (isSpot(value) ? [value] : Array.isArray(value) ? value.filter(isSpot) : [])
 
-/** A spot or an outline as it is typed and stands in a cell: `101.52, 25.05; 101.53, 25.05; …`. */
+/** Formats a spot or outline for a text input or spreadsheet cell: `101.52, 25.05; 101.53, 25.05; …`. */
 export const groundAsText = (value: unknown): string =>
   typeof value === 'string'
     ? value

@@ -1,4 +1,4 @@
-/** What is wrong with a definition, before anybody is caught in it. An `error` forbids publishing, a `warning` asks for a word. */
+/** Static checks for procedure definitions. An `error` blocks publishing; a `warning` needs an explanation. */
 import { findRule } from '#rules'
 import { checker, pointAt } from './conditions.ts'
 import { isKnown } from './form.ts'
@@ -7,7 +7,7 @@ import { isHandled, isOffice, list, partsOf, type Procedure, type Step, type Tim
 export interface Finding {
   level: 'error' | 'warning'
   rule: string
-  /** The state, step or field it speaks of. */
+  /** The state, step or field that has the problem. */
   at: string
   says: string
 }
@@ -19,7 +19,7 @@ interface Move {
   to: string
 }
 
-/** Everything that follows from these, by `next`. */
+/** Returns the seeds and everything reachable from them through `next`. */
 function spread(seeds: readonly string[], next: (one: string) => readonly string[]): Set<string> {
   const seen = new Set(seeds)
   for (const one of seen) for (const other of next(one)) seen.add(other)
@@ -46,7 +46,7 @@ export function lint(procedure: Procedure): Finding[] {
     if (!saved.has(name)) say('error', 'dead-end', name, `no end can be reached from “${state.words.en}”`)
     if (state.end !== undefined) {
       if (exits.some(({ to, anytime }) => to !== 'same' || anytime !== true))
-        say('error', 'end-goes-on', name, 'an end has steps that lead on, or are waited for')
+        say('error', 'end-goes-on', name, 'an end state may only have optional steps that keep the state')
       continue
     }
     if (
@@ -54,9 +54,9 @@ export function lint(procedure: Procedure): Finding[] {
       (state.within ?? state.rest ?? state.untimed ?? state.until ?? state.otherwise) === undefined &&
       !exits.some(({ follows }) => follows !== undefined)
     )
-      say('error', 'clock-without-end', name, 'nobody is ever late here: it needs a time, or a step of the machine')
+      say('error', 'clock-without-end', name, 'the state needs a time limit or a machine step')
     if (state.stops !== undefined && state.within === undefined)
-      say('error', 'clock-without-end', name, 'the clocks of the whole stand still here for as long as somebody likes')
+      say('error', 'clock-without-end', name, 'a state that pauses the overall clocks needs a time limit')
     const sure = exits.filter(
       ({ when, most, notWhoDid, to, anytime, by }) =>
         when === undefined &&
@@ -76,18 +76,17 @@ export function lint(procedure: Procedure): Finding[] {
 
   for (const [name, { by, notWhoDid = [], follows, anytime }] of Object.entries(steps)) {
     const machines = list(by).every((side) => sides[side] === 'machine')
-    if (follows !== undefined && !machines)
-      say('error', 'clock-without-hand', name, 'what follows from another case is done by the machine')
-    // What it may do at any time, the consequences of another case do.
+    if (follows !== undefined && !machines) say('error', 'clock-without-hand', name, 'only the machine may take a step with “follows”')
+    // A machine step marked `anytime` is triggered by the step hooks of another case.
     if (
       machines &&
       (follows ?? anytime) === undefined &&
       !Object.values(states).some(({ otherwise }) => list(otherwise ?? []).includes(name))
     )
-      say('error', 'nobody', name, 'the machine is never told to do it')
+      say('error', 'nobody', name, 'nothing triggers this machine step')
     const onlyApplicant = (who: readonly string[]) => who.every((side) => sides[side] === 'applicant')
     const own = notWhoDid.some((other) => onlyApplicant(other === 'open' ? list(opens.by) : list(steps[other]?.by ?? [])))
-    if (own && onlyApplicant(list(by))) say('error', 'nobody', name, 'only the applicant may, and the applicant may not')
+    if (own && onlyApplicant(list(by))) say('error', 'nobody', name, '“notWhoDid” excludes the only side, the applicant')
   }
   for (const { name, step, from, to } of moves) {
     const back = spread([to], (state) => moves.filter((move) => move.from === state && move.step.most === undefined).map((move) => move.to))
@@ -96,12 +95,12 @@ export function lint(procedure: Procedure): Finding[] {
   }
   for (const [name, { notWhoDid, from }] of Object.entries(steps)) {
     if (notWhoDid === undefined) continue
-    // Whoever brought the case here does not decide it, by whatever step.
+    // Separation of duties: `notWhoDid` must list every office step that leads to this state, except steps marked `prepares`.
     const before = moves
       .filter((move) => list(from).includes(move.to) && move.from !== move.to && isByOffice(move.step) && move.step.prepares !== true)
       .map((move) => move.name)
     for (const other of new Set(before))
-      if (!notWhoDid.includes(other)) say('error', 'own-judge', name, `whoever took “${other}” may take this too`)
+      if (!notWhoDid.includes(other)) say('error', 'own-judge', name, `“notWhoDid” must include “${other}”`)
   }
   times(procedure, reached, say)
   questions(procedure, moves, say)
@@ -125,11 +124,11 @@ function unknownNames({ states, steps, sides, forms, opens, filed, watchedBy, cl
       say('error', 'unknown-name', name, `no question for a member “${side.named}”`)
   for (const [name, side] of Object.entries(sides))
     if (isOffice(side) && 'whose' in side && typeOf(side.whose) !== 'entry')
-      say('error', 'unknown-name', name, `no question for something on record “${side.whose}”`)
+      say('error', 'unknown-name', name, `no entry field “${side.whose}”`)
   for (const form of Object.values(forms))
     for (const [key, { type, among, brought }] of Object.entries(form))
       if ((type === 'entry' && brought !== true) !== (among !== undefined))
-        say('error', 'unknown-name', key, 'an entry is chosen among a register or cases that are shown')
+        say('error', 'unknown-name', key, '“among” is required on entry fields without “brought”, and allowed only there')
   for (const [name, { until }] of Object.entries(states))
     if (until !== undefined && typeOf(until) !== 'day') say('error', 'unknown-name', name, `no question for a day “${until}”`)
   for (const [name, { timed = [], varies }] of Object.entries(states))
@@ -155,7 +154,7 @@ function unknownNames({ states, steps, sides, forms, opens, filed, watchedBy, cl
     for (const [key, { from, brought }] of Object.entries(fields)) {
       ofAnother(from, `${form}.${key}`)
       if (brought !== true && (from !== undefined) === asked.includes(form))
-        say('error', 'nobody', `${form}.${key}`, 'what another case says comes with a step of the machine, everything else from people')
+        say('error', 'nobody', `${form}.${key}`, '“from” is required in machine-only forms and forbidden in forms that users fill in')
     }
   for (const [name, step] of Object.entries(steps)) {
     for (const from of list(step.from)) for (const state of [from, ...waysOf(step, from)]) exists(states, state, name, 'state')
@@ -164,7 +163,7 @@ function unknownNames({ states, steps, sides, forms, opens, filed, watchedBy, cl
     for (const other of [...(step.notWhoDid ?? []), ...(step.notBefore === undefined ? [] : [step.notBefore.after])])
       if (other !== 'open') exists(steps, other, name, 'step')
     if (typeof step.to !== 'string' && step.to.at(-1)?.when !== undefined)
-      say('error', 'open-choice', name, 'the last way has a condition, so a case could find none')
+      say('error', 'open-choice', name, 'the last target must have no condition')
   }
 }
 
@@ -194,10 +193,10 @@ function times({ basis, whole, states, steps, forms }: Procedure, reached: Reado
     if (findRule(ruleId)?.params[name] === undefined) say('error', 'unknown-rule', at, `the rules state no time ${time}`)
   }
   for (const since of whole.flatMap((clock) => list(clock.since)))
-    if (!reached.has(since)) say('error', 'clock-without-end', 'whole', `a clock of the whole never begins: “${since}”`)
+    if (!reached.has(since)) say('error', 'clock-without-end', 'whole', `an overall clock never starts: “${since}”`)
 }
 
-/** Conditions without mistakes, over answers that exist by then on every way; and residents are told why they are asked. */
+/** Checks that conditions are valid and read only fields that are answered on every path, and that applicants' fields have a `why`. */
 function questions({ forms, states, steps, sides, opens }: Procedure, moves: readonly Move[], say: Say): void {
   const check = checker(forms)
   const keysOf = (form: string | undefined) => Object.keys(forms[form ?? ''] ?? {})
@@ -230,7 +229,7 @@ function questions({ forms, states, steps, sides, opens }: Procedure, moves: rea
     }
   for (const [name, { shown, until = '' }] of Object.entries(states))
     if (shown !== undefined && Object.values(forms).some((form) => until in form && form[until]?.lies !== 'ahead'))
-      say('error', 'no-day', name, `“${until}” ends what is shown, so it lies ahead`)
+      say('error', 'no-day', name, `“${until}” ends the publication, so it needs lies: 'ahead'`)
   for (const [name, { until }] of Object.entries(states))
     if (until !== undefined && known.get(name)?.has(until) === false)
       say('error', 'not-yet-answered', name, `“${until}” may not have been asked by then`)
@@ -245,7 +244,7 @@ function questions({ forms, states, steps, sides, opens }: Procedure, moves: rea
     for (const [key, field] of Object.entries(fields)) {
       const { when, must, why, reckoned, type, notBefore, lies, within } = field
       if ((notBefore ?? lies ?? within) !== undefined && type !== 'day')
-        say('error', 'no-day', `${form}.${key}`, 'only a day can have passed')
+        say('error', 'no-day', `${form}.${key}`, 'date constraints need a field of type “day”')
       look(when, `${form}.${key}`)
       look(must?.hold, `${form}.${key}`)
       for (const trouble of reckoned === undefined ? [] : check(reckoned, 'double').troubles)
@@ -254,7 +253,7 @@ function questions({ forms, states, steps, sides, opens }: Procedure, moves: rea
         when === undefined ? undefined : [...check(when).fields].find((each) => keysOf(form).includes(each) && !asked.includes(each))
       if (later !== undefined) say('error', 'not-yet-answered', `${form}.${key}`, `“${later}” is asked only afterwards`)
       if (residents.has(form) && why === undefined && !isKnown(field))
-        say('error', 'no-why', `${form}.${key}`, 'a resident is not told why this is asked')
+        say('error', 'no-why', `${form}.${key}`, 'a field for applicants needs a “why”')
       asked.push(key)
     }
   }

@@ -1,6 +1,6 @@
 /**
- * Where a case stands, what may be done there, and what is late: read from its entries, never stored beside them. Pure, so that the server, a phone without
- * a network and a thousand random lives in a test all say the same.
+ * The workflow state machine. It derives a case's state, allowed steps and deadlines from its history entries. All functions are pure, so
+ * the server, offline phones and randomised tests get the same results.
  */
 import type { LocalizedText } from '#rules'
 import { type CompiledCondition, holds } from './compiledCondition.ts'
@@ -8,19 +8,19 @@ import { type Due, dueAfter, isExact, momentAfter, type Stop, type Time, timeInW
 import { type Answers, isChosen, isEmpty, latestOf } from './form.ts'
 import { list, type Procedure, say, type Step, type Within } from './procedure.ts'
 
-/** One step that was taken. The first is the opening, `open`. */
+/** One step in a case's history. The first step is always `open`. */
 export interface Entry {
   step: string
   side: string
-  /** Whoever took it, the same for the same person; empty for the machine. */
+  /** A stable id of the person who took the step. Empty for automatic steps. */
   who: string
   /** YYYY-MM-DD, Asia/Shanghai. */
   on: string
-  /** The moment, ISO 8601, where it is known. */
+  /** ISO 8601 timestamp, if known. */
   at?: string | null
-  /** Where the case stood afterwards. */
+  /** The case's state after the step. */
   state: string
-  /** What was answered with it. */
+  /** The answers submitted with the step. */
   answers?: Answers
 }
 
@@ -28,7 +28,7 @@ export interface Life {
   entries: readonly Entry[]
   /** The latest answer to each question. */
   answers: Answers
-  /** County code of its place. */
+  /** The case's county code. */
   at: string
 }
 
@@ -37,7 +37,7 @@ export interface Act {
   side: string
   who: string
   on: string
-  /** The moment, ISO 8601, where it is known. */
+  /** ISO 8601 timestamp, if known. */
   at?: string
 }
 
@@ -45,33 +45,33 @@ type Defined = Procedure<CompiledCondition>
 
 export const stateOf = ({ entries }: Pick<Life, 'entries'>): string => entries.at(-1)?.state ?? ''
 
-/** Steps that a case waits for in a state, in the order of the definition; what may be done at any time, follows from another case or is owed beside it is not among them. */
+/** Returns the steps that a case waits for in a state, in definition order. Excludes `anytime`, `follows` and `owed` steps. */
 export const stepsAt = ({ steps }: Pick<Defined, 'steps'>, state: string): [name: string, step: Step<CompiledCondition>][] =>
   Object.entries(steps).filter(
     ([, { from, anytime, follows, owed }]) => (anytime ?? follows ?? owed) === undefined && list(from).includes(state),
   )
 
-/** The entries since the case came into the state in which it stands, the one that brought it there first. */
+/** Returns the entries in the current state, starting with the one that entered it. */
 export function sinceHere({ entries }: Pick<Life, 'entries'>): readonly Entry[] {
   const here = stateOf({ entries })
   const before = entries.findLast(({ state }) => state !== here)
   return before === undefined ? entries : entries.slice(entries.indexOf(before) + 1)
 }
 
-/** Is it a state of joint handling? */
+/** Checks whether several sides work in parallel in this state (joint handling). */
 const isJoint = ({ states, steps }: Defined, state: string): boolean =>
   states[state]?.meanwhile === true || Object.values(steps).some(({ each, from }) => each === true && list(from).includes(state))
 
-/** Sides that are called together. */
+/** Returns the sides that work in parallel. */
 const jointSides = ({ steps }: Defined): string[] => [
   ...new Set(Object.values(steps).flatMap(({ each, by }) => (each === true ? list(by) : []))),
 ]
 
-/** The entries since those who handle it jointly were called, the call first. */
+/** Returns the entries since joint handling began, starting with the one that began it. */
 const sinceCalled = (procedure: Defined, { entries }: Life): readonly Entry[] =>
   entries.slice(entries.map(({ state }) => isJoint(procedure, state)).lastIndexOf(false) + 1)
 
-/** The day on which it last came into a state; undefined when it never did. */
+/** Returns the date the case last entered a state, or undefined if it never did. */
 function cameInto(entries: readonly Entry[], state: string): string | undefined {
   return entries.findLast((entry, i) => entry.state === state && entries[i - 1]?.state !== state)?.on
 }
@@ -80,7 +80,7 @@ const openedOn = ({ entries }: Life): string => entries[0]?.on ?? ''
 
 const time = (reference: Within, life: Life): Time => timeOf(reference, { on: openedOn(life), at: life.at })
 
-/** Why this may not be done; undefined when it may. Whether `who` really stands on that side is for the caller to know. */
+/** Returns the reason why a step is not allowed, or undefined if it is allowed. The caller must verify that `who` belongs to the side. */
 export function refusalOf(procedure: Defined, life: Life, { step: name, side, who, on, at: now }: Act): LocalizedText | undefined {
   const step = procedure.steps[name]
   const { entries, answers, at } = life
@@ -132,7 +132,10 @@ export function refusalOf(procedure: Defined, life: Life, { step: name, side, wh
   return undefined
 }
 
-/** The life after a step that is not refused. @param answers to its form */
+/**
+ * Returns the history with a step appended. Check the step with `refusalOf` first.
+ * @param answers the answers to the step's form
+ */
 export function after(procedure: Defined, life: Life, act: Act, answers: Answers = {}): Life {
   const step = procedure.steps[act.step]
   if (step === undefined) throw new Error(`no step ${act.step}`)
@@ -147,11 +150,11 @@ export function after(procedure: Defined, life: Life, act: Act, answers: Answers
   return { ...life, answers: known, entries }
 }
 
-/** Has the step been taken that it comes after, where no time is given between them? */
+/** Checks that the step named in `notBefore` was taken. A `notBefore` with a waiting time passes here and is checked in `refusalOf`. */
 const hasCome = ({ notBefore }: Step<CompiledCondition>, { entries }: Life): boolean =>
   notBefore === undefined || notBefore.time !== undefined || entries.some(({ step }) => step === notBefore.after)
 
-/** The entry from which on a step is owed: the first after which it could be taken. */
+/** Finds the entry that made an `owed` step mandatory: the first one after which the step was possible. */
 function owedSince({ owed, from, when }: Step<CompiledCondition>, { entries }: Life): Entry | undefined {
   if (owed === undefined) return undefined
   const known = {}
@@ -161,26 +164,26 @@ function owedSince({ owed, from, when }: Step<CompiledCondition>, { entries }: L
   })
 }
 
-/** Steps that are owed now, beside what the case waits for. */
+/** Returns the `owed` steps that are mandatory now and not yet taken. */
 const owedNow = ({ steps }: Defined, life: Life): [name: string, step: Step<CompiledCondition>][] =>
   Object.entries(steps).filter(
     ([name, step]) =>
       owedSince(step, life) !== undefined && list(step.from).includes(stateOf(life)) && !life.entries.some((entry) => entry.step === name),
   )
 
-/** The question in whose answer a side is chosen. */
+/** Returns the field whose answer selects the organisation for a side. */
 function whoseOf({ sides }: Defined, name: string): string | undefined {
   const side = sides[name]
   return typeof side === 'object' && 'whose' in side ? side.whose : undefined
 }
 
-/** Which of these entries chose a side last; -1: none did. */
+/** Returns the index of the last entry that selected the side's organisation, or -1. */
 function chosenAt(procedure: Defined, entries: readonly Entry[], side: string): number {
   const [{ forms, steps }, whose = ''] = [procedure, whoseOf(procedure, side)]
   return entries.map(({ step }) => Object.hasOwn(forms[steps[step]?.form ?? ''] ?? {}, whose)).lastIndexOf(true)
 }
 
-/** Was this step taken by a side, or for it? */
+/** Checks whether a step was taken by a side or on its behalf. */
 function isFor(procedure: Defined, { answers }: Life, entry: Entry, side: string): boolean {
   const asks = procedure.steps[entry.step]?.for
   if (asks === undefined) return entry.side === side
@@ -188,7 +191,7 @@ function isFor(procedure: Defined, { answers }: Life, entry: Entry, side: string
   return !isChosen(named) || (isChosen(own) && own.entryId === named.entryId)
 }
 
-/** Does anybody stand on this side? Whoever has what is chosen in an answer, from then on until they leave. */
+/** Checks whether a side takes part in the case. A `whose` side takes part from its selection until it leaves; other sides always do. */
 export function isThere(procedure: Defined, side: string, life: Life): boolean {
   const whose = whoseOf(procedure, side)
   if (whose === undefined) return true
@@ -197,19 +200,19 @@ export function isThere(procedure: Defined, side: string, life: Life): boolean {
   return !hasLeft && !isEmpty(life.answers[whose])
 }
 
-/** Where a step leads from a state. */
+/** Returns the state that a step leads to, given the answers. */
 function leadsTo({ to }: Pick<Step<CompiledCondition>, 'to'>, from: string, answers: Answers): string {
   const state = typeof to === 'string' ? to : to.find(({ when }) => when === undefined || holds(when, answers))?.to
   return state === undefined || state === 'same' ? from : state
 }
 
-/** Somebody's place in a case, and the entries since its time began to run, the one that began it first. */
+/** A side's own state, and the entries since its clock started, beginning with the one that started it. */
 interface Pace {
   state: string
   since: readonly Entry[]
 }
 
-/** How far one of those called together has come by itself; undefined for other sides, and outside joint handling. */
+/** Returns one side's own progress during joint handling. Undefined for other sides and outside joint handling. */
 function paceOf(procedure: Defined, life: Life, side: string): Pace | undefined {
   if (!isJoint(procedure, stateOf(life)) || !jointSides(procedure).includes(side) || !isThere(procedure, side, life)) return undefined
   const all = sinceCalled(procedure, life)
@@ -227,7 +230,10 @@ function paceOf(procedure: Defined, life: Life, side: string): Pace | undefined 
   return { state, since: [...begun.since.slice(0, 1), ...later] }
 }
 
-/** Where a side begins that was chosen by the step out of a state `meanwhile`. The same unit may have stood on another side before. */
+/**
+ * Returns the starting progress of a side selected by the step that leaves a `meanwhile` state. The same unit may have been on another side
+ * before, and keeps the progress it made there.
+ */
 function chosenAnew(procedure: Defined, life: Life, side: string, choice: Entry): Pace {
   const { forms, opens, states, steps } = procedure
   const entries = life.entries.slice(0, life.entries.indexOf(choice))
@@ -241,7 +247,10 @@ function chosenAnew(procedure: Defined, life: Life, side: string, choice: Entry)
   return pace !== undefined && order.indexOf(pace.state) >= order.indexOf(state) ? pace : { state, since: [choice] }
 }
 
-/** @param life with the answers of this step, without its entry */
+/**
+ * Calculates the case's state after a step.
+ * @param life includes the step's answers, but not its entry
+ */
 function placeAfter(procedure: Defined, step: Step<CompiledCondition>, life: Life, entry: Omit<Entry, 'state'>): string {
   const here = stateOf(life)
   const to = leadsTo(step, here, life.answers)
@@ -254,7 +263,7 @@ function placeAfter(procedure: Defined, step: Step<CompiledCondition>, life: Lif
   return Object.keys(procedure.states).find((state) => reached.includes(state) && isJoint(procedure, state)) ?? reached[0] ?? to
 }
 
-/** Sides that are waited for, with the steps each may take; whoever only may do something is not waited for. */
+/** Returns the sides that must act next, each with its steps. A side that has only optional steps is not included. */
 export function waitsFor(procedure: Defined, life: Life): Map<string, string[]> {
   const here = stateOf(life)
   const sides = new Map<string, string[]>()
@@ -272,8 +281,8 @@ export function waitsFor(procedure: Defined, life: Life): Map<string, string[]> 
 }
 
 /**
- * Is a state only kept until a day that was agreed, such as that of a visit? What is done on such a day can still be written down once it has passed; an answer
- * that is due by a day cannot.
+ * Checks whether a state only waits for an agreed date, such as the day of a visit. Unlike a reply with a deadline, its steps can still be
+ * recorded after that date.
  */
 export function isAgreed(procedure: Defined, state: string): boolean {
   const { until, otherwise = [] } = procedure.states[state] ?? {}
@@ -284,23 +293,23 @@ export function isAgreed(procedure: Defined, state: string): boolean {
   return awaited.every(([, { from }]) => list(from).includes(next))
 }
 
-/** What somebody is waited for, and until when. */
+/** A side's pending action and its deadline. */
 export interface Wait {
-  /** The state in which they stand, or the step that they owe beside it. */
+  /** The name of the side's state, or of the `owed` step that it must take. */
   stands: string
-  /** The place among the entries of the one with which their time began. */
+  /** Index of the entry that started the clock. */
   since: number
-  /** Null where no time is given. */
+  /** Null if there is no time limit. */
   due: Due | null
-  /** Where the time runs in minutes or hours. */
+  /** The exact deadline, for limits in minutes or hours. */
   moment: Date | undefined
 }
 
-/** What `stands` says, in words. */
+/** Returns the label of the state or `owed` step named by `stands`. */
 export const standsInWords = ({ states, steps, words }: Defined, stands: string): LocalizedText =>
   states[stands]?.words ?? steps[stands]?.owed?.words ?? words
 
-/** How long the case may stand in a state, with what was added to it; undefined where no time is given. */
+/** Returns a state's time limit including extensions, or undefined if it has none. */
 function budgetIn(procedure: Defined, life: Life, { state, since }: Pace): Time | undefined {
   const { within: usual, varies, timed = [] } = procedure.states[state] ?? {}
   const within = varies?.times[String(life.answers[varies.by])] ?? usual
@@ -310,7 +319,7 @@ function budgetIn(procedure: Defined, life: Life, { state, since }: Pace): Time 
   return budget && longer(procedure, life, budget, since)
 }
 
-/** When a time runs out that began with this entry. */
+/** Calculates the deadline of a time limit that started with the given entry. */
 function runsOut(life: Life, first: Entry | undefined, budget: Time | undefined): Omit<Wait, 'stands'> {
   const since = first === undefined ? 0 : life.entries.indexOf(first)
   if (first === undefined || budget === undefined) return { since, due: null, moment: undefined }
@@ -318,7 +327,10 @@ function runsOut(life: Life, first: Entry | undefined, budget: Time | undefined)
   return { since, due: dueAfter(at ?? first.on, budget, [], life.at), moment: at ? momentAfter(at, budget, life.at) : undefined }
 }
 
-/** The wait of one side; without a side, that of the state of the case. A day that was answered holds unless `within` is over before. */
+/**
+ * Returns the pending action of one side, or of the case's state if no side is given. A date answered for `until` is the deadline, unless
+ * `within` ends earlier or `least` ends later.
+ */
 export function waitOf(procedure: Defined, life: Life, side = ''): Wait {
   const [name, step] = owedNow(procedure, life).find(([, { by }]) => list(by).includes(side)) ?? []
   if (name !== undefined && step?.owed !== undefined)
@@ -333,35 +345,35 @@ export function waitOf(procedure: Defined, life: Life, side = ''): Wait {
   return { ...limit, due: soonest !== null && day < soonest.day ? soonest : { day, provisional: false } }
 }
 
-/** The waits of all sides; that of the state where nobody is waited for. */
+/** Returns the pending actions of all sides, or that of the state if no side must act. */
 function waitsHere(procedure: Defined, life: Life): Wait[] {
   const sides = [...waitsFor(procedure, life).keys()]
   return (sides.length === 0 ? [''] : sides).map((side) => waitOf(procedure, life, side))
 }
 
-/** When the first time runs out that is running now; null where there is none. */
+/** Returns the earliest due date of the pending actions, or null if there is none. */
 export const dueHere = (procedure: Defined, life: Life): Due | null =>
   waitsHere(procedure, life)
     .flatMap(({ due }) => due ?? [])
     .toSorted((a, b) => a.day.localeCompare(b.day))[0] ?? null
 
-/** The same as a moment; undefined where all times run in days. */
+/** Returns the earliest exact deadline, or undefined if no running limit is in minutes or hours. */
 export const momentHere = (procedure: Defined, life: Life): Date | undefined =>
   waitsHere(procedure, life)
     .flatMap(({ moment }) => moment ?? [])
     .toSorted((a, b) => a.getTime() - b.getTime())[0]
 
-/** A time with what these steps added to it. */
+/** Adds the extensions granted by these entries to a time limit. */
 function longer(procedure: Defined, life: Life, budget: Time, entries: readonly Entry[]): Time {
   const more = entries.flatMap(({ step }) => procedure.steps[step]?.extends ?? []).map((reference) => time(reference, life))
   return { ...budget, n: more.filter(({ unit }) => unit === budget.unit).reduce((sum, { n }) => sum + n, budget.n) }
 }
 
-/** The side on which the machine takes a step; empty where it does not. */
+/** Returns the name of the machine side that may take a step, or an empty string. */
 export const machineSide = ({ steps, sides }: Pick<Defined, 'steps' | 'sides'>, step: string): string =>
   list(steps[step]?.by ?? []).find((name) => sides[name] === 'machine') ?? ''
 
-/** The step the machine is to take by itself on this day, if any. */
+/** Returns the automatic step that is due on this day, if any. */
 export function machineStep(procedure: Defined, life: Life, today: string): string | undefined {
   const state = procedure.states[stateOf(life)]
   if (state?.otherwise === undefined) return undefined
@@ -375,19 +387,19 @@ export function machineStep(procedure: Defined, life: Life, today: string): stri
 
 export interface Clock {
   words: LocalizedText
-  /** The first day of its time; null before it begins. */
+  /** The start date, or null if the clock has not started. */
   since: string | null
   time: Time
   within: Within
-  /** Null before it begins, and while it stands still. */
+  /** Null before the clock starts and while it is paused. */
   due: Due | null
-  /** The stops that lie behind it, which were not counted. */
+  /** The pauses since the start. They do not count towards the limit. */
   stops: readonly Stop[]
-  /** Why it stands still. */
+  /** The reason for the current pause. */
   stopped: LocalizedText | null
 }
 
-/** The clocks of the whole, the promised one first. */
+/** Calculates the case's overall clocks (`Procedure.whole`). The promised limit comes first. */
 export function clocksOf(procedure: Defined, life: Life): Clock[] {
   const { entries, at } = life
   const stops = entries.flatMap((entry, i): Stop[] => {
@@ -399,7 +411,7 @@ export function clocksOf(procedure: Defined, life: Life): Clock[] {
     const { asOf } = procedure.steps[entries[first]?.step ?? ''] ?? {}
     const since = asOf === undefined ? entries[first]?.on : cameInto(entries.slice(0, first), asOf)
     const budget = longer(procedure, life, time(within, life), entries)
-    // A stop that begins after the time has run out does not take that back.
+    // A case that is already overdue stays overdue when a pause begins.
     const open = stops.find(({ until }) => until === null)
     const running =
       since === undefined

@@ -1,7 +1,7 @@
-/** People in answers. Apart from form.ts, because a phone needs this at its first visit and the checks of forms only later. */
+/** Finds people in form answers. Separate from form.ts because the phone app needs this on first load, and form validation only later. */
 import type { Person } from './procedure.ts'
 
-/** These texts and nothing else. */
+/** Checks that an object has exactly these keys and that all values are strings. */
 export const consistsOf = (value: unknown, ...parts: string[]): boolean =>
   typeof value === 'object' &&
   value !== null &&
@@ -10,18 +10,21 @@ export const consistsOf = (value: unknown, ...parts: string[]): boolean =>
 
 export const isPerson = (value: unknown): value is Person => consistsOf(value, 'name', 'identityNumber', 'phone')
 
-/** Answers that name a person. */
+/** Returns the answers that identify a person. */
 export const peopleIn = (answers: Readonly<Record<string, unknown>>): [field: string, person: Person][] =>
   Object.entries(answers).flatMap(([field, value]): [string, Person][] => (isPerson(value) ? [[field, value]] : []))
 
-/** A child has no identity number in a form: it is known by its name with its birthday, or else with the number of whoever asks for it. */
+/**
+ * Returns the child named in the answers. Forms have no identity number for a child, so the child is identified by name plus birth date, or
+ * else by name plus the applicant's identity number.
+ */
 export function childIn({ childName: name, childBorn, applicant }: Readonly<Record<string, unknown>>): [field: string, person: Person][] {
   if (typeof name !== 'string' || !isPerson(applicant)) return []
   const known = typeof childBorn === 'string' ? childBorn : applicant.identityNumber
   return [['childName', { name, identityNumber: `${known} ${name.replaceAll(/[^\p{L}]/gu, '')}`, phone: '' }]]
 }
 
-/** Whom a case is for: who has died, else the child, else whoever asks. */
+/** Finds the person that a case is about: the deceased, else the child, else the applicant, else the first person named. */
 export function subjectOf(answers: Readonly<Record<string, unknown>>): [field: string, person: Person] | undefined {
   const people = peopleIn(answers)
   return (

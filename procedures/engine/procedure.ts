@@ -1,29 +1,40 @@
 /**
- * A procedure 程序 as data. An official reads it as four tables: what is asked (forms), where a case can stand (states), who may do what then (steps),
- * how long it may take (times, which are rules). Conditions are CEL over `answers`; `C` is the text where one is written, a checked tree where it is run.
+ * Types for defining a procedure (程序), a workflow written as data. A definition has four tables: forms, states, steps and time limits
+ * (which refer to rules). Conditions are CEL expressions over `answers`. The type parameter `C` is the CEL text in a definition, and the
+ * compiled tree at run time.
  */
 import type { Permission } from '#contract/roles'
 import type { LocalizedText } from '#rules'
 
+/** Builds a bilingual text. */
 export const say = (zh: string, en: string): LocalizedText => ({ zh, en })
 
-/** CEL, checked against the forms (conditions.ts). */
+/** A CEL expression, type-checked against the forms (conditions.ts). */
 export type Condition = string
 
-/** A time in the rules, resolved for the place of a case and the day it opened: `SUBSIDY-TIMES.accept`. No number of days stands in a definition. */
+/**
+ * A reference to a time limit in the rules, such as `SUBSIDY-TIMES.accept`. It is resolved for the case's region and opening date.
+ * Definitions never contain a number of days.
+ */
 export type TimeRule = `${string}.${string}`
 
-/** A time in the rules, or one that a service item states itself, with where it stands. */
+/** A time limit: a rule reference, or a service item's own limit with its citation. */
 export type Within = TimeRule | { n: number; unit: 'workingDays' | 'days'; source: LocalizedText }
 
-/** `service` of `service.birth-certificate`: all items are one kind where cases are counted and rights are given. Other procedures are their own kind. */
+/**
+ * Returns the case kind of a procedure code: `service` for `service.birth-certificate`. Statistics and permissions treat all service items
+ * as one kind. A code without a dot is its own kind.
+ */
 export const kindOf = (code: string): string => code.split('.')[0] ?? code
 
 /**
- * Answers by type: `text`, `account`, `day` (YYYY-MM-DD) and `one of` are strings, `number` a number, `money` whole 分, `yes/no` a boolean, `some of` a list
- * of strings, `person` a `Person`, `member` a `Member`, `entry` a `Chosen`, `files` a list of `Attached`. An `account` is a number of a bank, a `year` is written YYYY.
- * A `spot` and an `outline` are on the map (ground.ts). What is `own`, such as a counting sheet, the module that owns the procedure checks in its consequences
- * and shows on a page of its own; members that stand in it as a list of `Member` decide nothing in the case.
+ * The field types. Their answers are:
+ * - `text`, `one of`, `account` (bank account number), `day` (YYYY-MM-DD), `year` (YYYY): a string
+ * - `number`: a number; `money`: integer 分; `yes/no`: a boolean; `some of`: a list of strings
+ * - `person`: a `Person`; `member`: a `Member`; `entry`: a `Chosen`; `files`: a list of `Attached`
+ * - `spot`, `outline`: map coordinates (ground.ts)
+ * - `own`: custom data, such as a vote tally. The owning module validates it in its step hooks and shows it on its own page.
+ *   Members who appear in it as a list of `Member` may not decide the case.
  */
 export const fieldTypes = [
   'text',
@@ -58,38 +69,43 @@ export interface Member {
   name: string
 }
 
-/** A photo, a paper or a film that was sent before and belongs to the answer. */
+/** An uploaded photo, document or video attached to an answer. */
 export interface Attached {
   fileId: string
   name: string
   mediaType: string
 }
 
-/** Something on record that was chosen: an entry of a register, or a case that is shown. */
+/** A reference to a record selected in an `entry` field, such as a register entry or a published case. */
 export interface Chosen {
   entryId: string
   name: string
-  /** Whose it is. */
+  /** The organisation that owns the record. */
   organisationId: string
 }
 
 /**
- * Communities and villages; departments and co-building units; resources, those that fit the need first; committees of the province, and the branches of one.
- * `module.things` are found by that module (`finders` in server/modules/core/cases/choiceProviders.ts).
+ * The name of a choice provider. Built in: communities and villages; departments and co-building units; resources (best match first); the
+ * province's committees; a committee's branches. A module provides `module.things` (`finders` in
+ * server/modules/core/cases/choiceProviders.ts).
  */
 export type Found = 'communities' | 'units' | 'resources' | 'committees' | 'branches' | `${string}.${string}`
 
 export interface Field<C = Condition> {
   /** The question. */
   words: LocalizedText
-  /** What the answer is called where nobody is asked: on papers. */
+  /** A short label for displaying the answer, for example in PDFs. */
   short?: LocalizedText
   type: (typeof fieldTypes)[number]
   options?: Readonly<Record<string, LocalizedText>>
   /**
-   * For an `entry`: a register whose entries others may use (`naming`: those of the own organisation alone in which whoever asks stands under that question; `anywhere`: of other counties too); or a kind of case of which those are shown that are open to them;
-   * or organisations and offices: one's own, those above it and those below; or what is `found` for the case (server/modules/core/cases/community.ts);
-   * or what was `answered` to these questions of the same case.
+   * For `entry`: where the choices come from.
+   * - `register`: a register that is `offered`. With `naming`, only the own organisation's entries that name the user in that field.
+   *   With `anywhere`, other counties' entries too.
+   * - `shown`: published cases of this kind that the user may read.
+   * - `places`: the user's organisation or office, and those above and below it.
+   * - `found`: a choice provider (server/modules/core/cases/community.ts).
+   * - `answered`: the answers to these fields of the same case.
    */
   among?:
     | { register: string; naming?: string; anywhere?: true }
@@ -97,61 +113,61 @@ export interface Field<C = Condition> {
     | { places: true }
     | { found: Found }
     | { answered: readonly string[] }
-  /** Of a member: anybody in the file of the organisation itself, also whoever is suspended or no member yet. */
+  /** For `member`: allows any person on the organisation's own roster, including suspended members and people not yet admitted. */
   onFile?: true
-  /** Of a text: an article rather than an answer. */
+  /** For `text`: allows the length of an article. */
   long?: true
-  /** Of a text: a number that can be rung. */
+  /** For `text`: must be a telephone number. */
   telephone?: true
-  /** Of a number: the least and the most that make sense. It is whole, unless it may have `fractions`. */
+  /** For `number`: the inclusive range. The value must be an integer unless `fractions` is set. */
   between?: readonly [least: number, most: number]
   fractions?: true
-  /** Of files: they are the pages of papers, and may be many. */
+  /** For `files`: they are pages of documents, so more files are allowed. */
   pages?: true
   optional?: true
-  /** Asked only of a clerk who writes the case down for somebody. */
+  /** Asked only when a clerk enters the case for the applicant. */
   atCounter?: true
-  /** Asked only when this holds. */
+  /** Asked only when this condition is true. */
   when?: C
-  /** It may look at earlier forms too; the server alone then knows whether it holds. */
+  /** A validation condition (`hold`) and its error message (`says`). If it reads earlier forms, only the server can check it. */
   must?: { hold: C; says: LocalizedText }
-  /**
-   * Of a day: it has not passed when the question is answered, in China's time. An office may give one that has, since it also writes down later what was
-   * said.
-   */
+  /** For `day`: must not be in the past (China time). Office staff are exempt, because they may record a request afterwards. */
   notBefore?: 'today'
-  /** Of a day, whoever answers: it is today or later, or today or earlier. */
+  /** For `day`: must be today or later (`ahead`), or today or earlier (`back`). Applies to office staff too. */
   lies?: 'ahead' | 'back'
-  /** Of a day: it is no further from today than this, either way. */
+  /** For `day`: the maximum distance from today, in either direction. */
   within?: TimeRule
-  /** Of a day: the last of the entry that was chosen in this answer, or the day before, since a night shift ends the next morning. */
+  /**
+   * For `day`: must be the last day of the register entry selected in the named field, or the day before, because a night shift ends the
+   * next morning.
+   */
   dayOf?: string
-  /** Not asked but known: the age, on the day of the answer, of the person in another field of the form. */
+  /** Derived: the age, on the submission date, of the person in the named field of the same form. */
   ageOf?: string
-  /** Nobody is asked, since the machine's step brings it: what the case that was chosen in an answer says to a question, `class.firstDay`. */
+  /** Copied from a linked case by a machine step. `class.firstDay` is the answer `firstDay` of the case selected in the field `class`. */
   from?: string
-  /** Not asked but known: the number that follows from the other answers of the form. */
+  /** Derived: a number calculated from the form's other answers. */
   reckoned?: C
-  /** Not asked: the module that owns the procedure knows it (server/modules/core/cases/workflow/stepHooks.ts). A text it may give as a `LocalizedText`. */
+  /** Supplied by the module that owns the procedure (server/modules/core/cases/workflow/stepHooks.ts). A text may be a `LocalizedText`. */
   brought?: true
-  /** Shown in lists of cases, in the order of the form. */
+  /** Shown in case lists, in form order. */
   listed?: true
-  /** Why it is asked, in words a resident understands. Compulsory in forms of the applicant. */
+  /** Explains to residents why the question is asked. Required in the applicant's forms. */
   why?: LocalizedText
 }
 
 export type Form<C = Condition> = Readonly<Record<string, Field<C>>>
 
 /**
- * Who takes a step:
- * - the applicant, or whoever acts for them at a counter;
- * - the machine;
- * - the agency that answers for a matter at a level of the place of the case, there the head alone when `head` says so; the matter `GOVERNMENT` is
- *   that of the government itself; with `ifAny` a case is opened even where its place has none, as a township has no village station;
- * - whoever may do this at the party organisation to which the case belongs, or with `above` at its superior: `take:case` is everybody who works for it,
- *   `decide:case` whoever heads it;
- * - whoever may do this at the place to which something belongs that was chosen in an answer, or with `above` at its superior;
- * - the member who was named in the answer to a question.
+ * An actor who can take steps:
+ * - `applicant`: the applicant, or a counter clerk acting for them.
+ * - `machine`: the platform, for automatic steps.
+ * - `matter`: the agency responsible for a matter at a level of the case's area. `GOVERNMENT` means the government itself.
+ *   With `head`, only the agency's head. With `ifAny`, the case can open without that agency (a township has no village station).
+ * - `may`: users with this permission at the party organisation that owns the case, or with `above` at its superior.
+ *   All its staff have `take:case`; its head has `decide:case`.
+ * - `may` with `whose`: the same, at the owner of the record selected in that field.
+ * - `named`: the member selected in that field.
  */
 export type Side =
   | 'applicant'
@@ -161,14 +177,14 @@ export type Side =
   | { may: Permission; whose: string; above?: true }
   | { named: string }
 
-/** A side on which somebody stands by their post. */
+/** A side that users belong to through their post. */
 export type Office = Exclude<Side, string | { named: string }>
 export const isOffice = (side: Side | undefined): side is Office => typeof side === 'object' && !('named' in side)
 
-/** What somebody must be allowed to do at an office to stand on its side. */
+/** Returns the permission that a user needs to act for an office side. */
 export const permissionOf = (side: Office): Permission => ('may' in side ? side.may : side.head === true ? 'decide:case' : 'take:case')
 
-/** To what cases of this kind belong: to a party organisation, to a place, or to that of something that was chosen. */
+/** Returns the owner of a procedure's cases: a party organisation, an area (`place`), or the owner of a selected record (`chosen`). */
 export function belongsTo({ sides }: Pick<Procedure<unknown>, 'sides'>): 'organisation' | 'place' | 'chosen' {
   const offices = Object.values(sides).filter(isOffice)
   if (offices.some((side) => 'may' in side && !('whose' in side))) return 'organisation'
@@ -179,191 +195,225 @@ export const isOfOrganisation = (defined: Pick<Procedure<unknown>, 'sides'>): bo
 export interface State {
   words: LocalizedText
   end?: 'done' | 'refused' | 'withdrawn'
-  /** The clocks of the whole stand still here; the reason is shown. */
+  /** Pauses the overall clocks in this state. The text is the reason shown to users. */
   stops?: LocalizedText
   within?: Within
-  /** No rule gives it a time, and nobody is late here: all its steps are `anytime`, and its module says when they are due. */
+  /** The state has no time limit and is never overdue. All its steps are `anytime`, and the owning module decides when they are due. */
   untimed?: true
-  /** Instead of `within`, whatever is left of the first clock of the whole. */
+  /** Replaces `within` with the time remaining on the first overall clock. */
   rest?: true
-  /** Other times than `within`, by the answer to a question. */
+  /** Overrides `within`, depending on the answer to the field `by`. */
   varies?: { by: string; times: Readonly<Record<string, TimeRule>> }
-  /** Instead of `within`, the time that was answered to these two questions: how many, and of which unit. */
+  /** Overrides `within` with the answers to these two fields: an amount and a unit. */
   timed?: readonly [n: string, unit: string]
-  /** The time runs out on the day that was answered to this question; with `within`, when that is over at the latest. */
+  /** The date field whose answer is the deadline. If `within` is also set, the earlier deadline applies. */
   until?: string
-  /** It stands here so long at least, whatever day was answered to `until`. */
+  /** The minimum time in this state, even if the `until` date is earlier. */
   least?: TimeRule
-  /** Whoever is waited for is reminded so many days before the time runs out, by a rule that lists them. */
+  /** A rule that lists how many days before the deadline the awaited sides get reminders. */
   remind?: TimeRule
-  /** While it stands here it can be read: by everybody, or by those at the organisation and below it. */
+  /** Publishes the case in this state: to the public, or to the organisation and those below it. */
   shown?: 'everybody' | 'below'
-  /** The paper that whoever comes here is given. */
+  /** The title of the PDF document issued on entering this state. */
   paper?: LocalizedText
-  /** That paper is a certificate: it is signed and verifies, for so many months if they are given. */
+  /** Makes the document a signed, verifiable certificate, with an optional validity period. */
   certificate?: { validMonths?: number }
   /**
-   * The paragraphs of that paper, where it has words of its own; paper is Chinese. `{hours}` stands for an answer, `{part|hours}` for the first that was given,
-   * `{firstDay~lastDay}` for a span of days, `{@final}` for whoever took that step, `{@}` for whose case it is. A paragraph is left out where an answer is missing.
+   * Custom paragraphs for the document, in Chinese. A paragraph is omitted if an answer is missing. Placeholders:
+   * - `{hours}`: an answer
+   * - `{part|hours}`: the first of these answers that exists
+   * - `{firstDay~lastDay}`: a date range
+   * - `{@final}`: the person who took that step
+   * - `{@}`: the owner of the case
    */
   reads?: readonly string[]
-  /** That paper is no notice to somebody but the record of the case: each step with its time. */
+  /** Makes the document a case record, listing each step and its time, instead of a notice. */
   record?: true
-  /** Those of these sides who have had a turn keep it on 今天 while it stands here, though nobody waits for them, and are told when others are late. */
+  /**
+   * Sides that follow the case in this state, once they have had a task in it. It stays on their 今天 page although they need not act, and
+   * they are notified when other sides are overdue.
+   */
   followedBy?: readonly string[]
   /**
-   * Those called together by `each` go on while it stands here, but for whoever brought it here. The step that leads back to them chooses them anew: whoever is
-   * chosen again keeps how far they have come, and is at least where that step leads.
+   * Parallel sides (see `each`) continue in this state, except the side that moved the case here. The step that returns to joint handling
+   * selects the sides again. A reselected side keeps its progress, and advances at least to that step's target.
    */
   meanwhile?: true
-  /** The machine's step when `within` has run out, without `within` at once; of several the first that is possible, the last in any case. */
+  /**
+   * The machine step to take when the time limit expires, or immediately if there is no limit. From a list, the first allowed step is
+   * taken; the last is the fallback.
+   */
   otherwise?: string | readonly string[]
 }
 
 export interface Step<C = Condition> {
   words: LocalizedText
   from: string | readonly string[]
-  /** Several: the first whose condition holds; the last has none. `same` keeps the state. */
+  /** The target state; `same` keeps the state. In a list, the first true condition wins, and the last target must have no condition. */
   to: string | readonly { when?: C; to: string }[]
   by: string | readonly string[]
   /**
-   * Joint handling: every side in `by` takes it once, and goes on to the next such step at its own pace. The case stands where the slowest does, so these states
-   * are written in their order; all their times run from the call. Leaving them otherwise ends what others still owe. A side `whose` is asked only once
-   * something was chosen.
+   * Joint handling: every side in `by` takes this step once and continues independently to the next such step. The case is in the slowest
+   * side's state, so declare these states in order. All their time limits run from the start of joint handling. Leaving these states by
+   * another step cancels the remaining work. A `whose` side takes part only after its field is answered.
    */
   each?: true
   /**
-   * Of those called together by `each`, whoever takes it is waited for no more until chosen again; the others go on. Where it leads it leads only once nobody
-   * is left.
+   * Removes the acting side from joint handling until it is selected again. The other sides continue. `to` applies only when no side is
+   * left.
    */
   leaves?: true
-  /** It is taken for the one of those called together who is chosen in this answer; where nobody is chosen, for all who stand where it begins. */
+  /**
+   * Takes the step on behalf of the parallel side selected in this field. If the field is empty, it applies to all sides in the `from`
+   * state.
+   */
   for?: string
   /**
-   * It is owed once, beside whatever the case waits for, from the first moment at which it could be taken and whatever is answered later. Give it a side of
-   * its own. `words`: what that side reads on 今天.
+   * A mandatory step with its own deadline, in addition to the main flow. It is required once, from the first moment it is possible, even
+   * if answers change later. Give it a separate side. `words` is that side's task label on 今天.
    */
   owed?: { words: LocalizedText; within: TimeRule }
-  /** Open to its sides as long as the case stands there; nobody waits for it. */
+  /** Optional step: its sides may take it in the `from` states, but the case does not wait for it. */
   anytime?: true
   when?: C
-  /** A condition for some of its sides alone. */
+  /** Extra conditions for individual sides. */
   whenBy?: Readonly<Record<string, C>>
-  /** What is asked now; whatever in it is not optional is the required evidence. */
+  /** The form to fill in with this step. Its non-optional fields are the required evidence. */
   form?: string
-  /** Its form comes filled in with what was said before, as that of the opening always does. */
+  /** Prefills the form with earlier answers. The opening form is always prefilled. */
   again?: true
-  /** How often in the life of a case. */
+  /** Maximum number of times per case. */
   most?: number
-  /** Only after that step, or so long after it. */
+  /** Allowed only after the step `after`, with an optional waiting time. */
   notBefore?: { after: string; time?: TimeRule }
-  /** Only for so long after the case came into its state; a time in minutes or working hours. */
+  /** Allowed only for this long after the case entered its state. The limit must be in minutes or working hours. */
   onlyWithin?: TimeRule
-  /** Not by a person who took one of these steps; `open` is the opening. */
+  /** Separation of duties: excludes people who took one of these steps. `open` means opening the case. */
   notWhoDid?: readonly string[]
-  /** It weighs what was asked for, though another decides: nobody takes it who is called as somebody in the case. */
+  /** The step assesses the application, although another step decides it. Excludes users with the same name as a person in the case. */
   judges?: true
-  /** Those who decide take it before they do, so that it keeps them from no later step. */
+  /** A preparatory step taken by the decision makers. It does not exclude them from later steps. */
   prepares?: true
-  /** 回避: whoever takes it takes no other step in this case; where nobody else is left, the superior is asked. */
+  /** Recusal (回避): the person can take no further step in this case. If no other person is available, the case goes to the superior. */
   recuses?: true
-  /** Only by the person who opened the case, and not by their colleagues. */
+  /** Only the person who opened the case may take the step, not their colleagues. */
   onlyWhoOpened?: true
-  /** Makes the clocks of the whole longer. */
+  /** Extends the overall clocks by this time. */
   extends?: TimeRule
-  /** Though the case stays where it stands, the applicant is told of it and given this paper. */
+  /** Notifies the applicant and issues this document, even though the state does not change. */
   paper?: LocalizedText
-  /** Clocks of the whole that begin with this step run from the day the case came into this state: after silence the time counts from the receipt. */
+  /**
+   * Backdates overall clocks that start with this step to the day the case entered the named state. For example, after automatic acceptance
+   * the time counts from receipt.
+   */
   asOf?: string
-  /** May be taken for many cases together; each succeeds or fails by itself. */
+  /** May be taken for many cases at once. Each case succeeds or fails independently. */
   bulk?: true
-  /** The machine takes it when this step was taken in the case that was chosen in an answer: `class.callOff`. Nobody waits for it. */
+  /**
+   * The machine takes this step when the named step is taken in a linked case: `class.callOff` (field.step). The case does not wait for it.
+   */
   follows?: string
   /**
-   * No more cases stand where it leads than the case that was chosen in an answer has room for: `class.places`. With `anytime` it moves up from a waiting list,
-   * and whoever stands there comes first.
+   * Limits the number of cases in the target state to a capacity in a linked case: `class.places`. With `anytime`, the step promotes a case
+   * from a waiting list, and waiting cases have priority.
    */
   room?: string
-  /** With it the machine takes a step in the case that was chosen in an answer, if it can still be taken there: `request.stop`. */
+  /** Also triggers a machine step in a linked case, if that step is still allowed: `request.stop` (field.step). */
   moves?: `${string}.${string}`
-  /** Whoever takes it is written down in the entry of a register that was chosen in an answer, instead of whoever opened the case: `shift.who`. */
+  /** Writes the acting person into the selected register entry, replacing the person who opened the case: `shift.who`. */
   signs?: `${string}.${string}`
-  /** Not while a case of this kind is open that is about this one: an objection is answered first. */
+  /** Blocks the step while an open case of this kind refers to this case. For example, an objection must be answered first. */
   unless?: string
 }
 
 export interface Procedure<C = Condition> {
   code: string
-  /** A published version never changes; a case keeps its own. */
+  /** A published version never changes. A case keeps the version it was opened with. */
   version: number
   words: LocalizedText
-  /** What is said to whoever reads about something and may begin this; `words` unless told. */
+  /** The prompt that invites readers of a published case to start this procedure. Defaults to `words`. */
   invites?: LocalizedText
-  /** The work area in which its people look for it; services unless told. */
+  /** The console work area that lists it. Defaults to services. */
   area?: 'membership' | 'education' | 'governance' | 'talent' | 'data'
-  /** Under what it stands in a work area that has many kinds. */
+  /** The group heading, in a work area with many case kinds. */
   group?: LocalizedText
-  /** For whom it is and what they get, in two sentences. */
+  /** A description in two sentences: who can use the procedure and what they get. */
   about: LocalizedText
-  /** The rule that it follows, for its citation. */
+  /** The id of the rule to cite as its legal basis. */
   basis: string
-  /** The law that is cited instead, where it is no rule of the platform. */
+  /** A law to cite instead, when it is not among the platform's rules. */
   source?: LocalizedText
   sides: Readonly<Record<string, Side>>
-  /** Whoever asks stays unknown: its own module opens it and acts for them by a token. It is not offered and not counted among other cases. */
+  /**
+   * The applicant is anonymous. The owning module opens the case and acts for the applicant by token. The procedure is not offered or
+   * counted with other cases.
+   */
   sealed?: true
-  /** The answer, to any form, in which its own module lists accounts that are kept apart: they neither read it nor take a step. Nobody is shown the list. */
+  /**
+   * The answer key, in any form, under which the owning module lists excluded accounts. They cannot read the case or take a step. The list
+   * is never shown.
+   */
   apart?: string
-  /** The answer that names the member whose personal file it is: no post opens it for them, and its numbers are read only by whoever may read those of members. */
+  /**
+   * The field that names the member whose personal file this case is. That member cannot open it through any post. Its statistics require
+   * permission to read member statistics.
+   */
   fileOf?: string
-  /** Whom a sealed case names reads it only once somebody else has taken this step. */
+  /** A person named in a `sealed` case can read it only after another person has taken this step. */
   clearedBy?: string
   /**
-   * It is against somebody who is named in its answers: only posts at the department for this matter read it, nobody above them, and nobody whom it names.
-   * Source: 信访工作条例 30.
+   * Marks a complaint against a person named in the answers. Only posts at the department for this matter can read it; superiors and named
+   * people cannot. Source: 信访工作条例 30.
    */
   confided?: string
-  /** The side that hears of whatever is late, once; of its own delay its superior does. Without, it rises a level each day. */
+  /** The side that is notified once of each delay. Its own delays go to its superior. By default, a delay escalates one level each day. */
   watchedBy?: string
-  /** With one of these answers to this question it is grave: it stands first on 今天, and is marked there. */
+  /** The case is critical if the field `by` has one of these answers. Critical cases are highlighted and listed first on 今天. */
   grave?: { by: string; answers: readonly string[] }
-  /** Journeys to the county town: those it took before there were stations, and those it still takes. A case that is done keeps them, for the estimate of savings. */
+  /** Trips to the county town needed before stations existed, and now. A completed case stores them for the savings estimate. */
   trips?: { before: number; now: number }
-  /** Where its people work on it, if it has pages of its own: `/reports`; or the page of the console that lists it: `/console/travel`. */
+  /** The path of the procedure's own pages (`/reports`), or of the console page that lists it (`/console/travel`). */
   page?: string
-  /** Government offices and stations have such cases of their own too, not party organisations alone. */
+  /** Government offices and stations can own these cases, in addition to party organisations. */
   agencies?: true
-  /** It belongs to the party organisation that leads a community, village or township; other organisations and `agencies` only take part. */
+  /**
+   * Only the party organisation that leads a community, village or township can own these cases. Other organisations and `agencies` only
+   * take part.
+   */
   local?: true
-  /** Two digits, for a programme of one province: installations elsewhere do not offer it. */
+  /** The two-digit code of the only province that offers this procedure. */
   province?: string
-  /** It is a person's own affair: only posts at the place that receives it read it, it is listed there only while it is open, and no number counts it. */
+  /**
+   * The case is private. Only posts at the receiving organisation can read it, it is listed there only while open, and statistics exclude
+   * it.
+   */
   voluntary?: true
   forms: Readonly<Record<string, Form<C>>>
-  /** Forms that only offices read: what one of them found or thinks is for the next. */
+  /** Internal forms, which only offices can read. Offices use them to pass on findings and opinions. */
   inner?: readonly string[]
-  /** Where a state shows it to others, they read these answers alone; without, all but those of `inner` forms. */
+  /** The fields visible when the case is published. Defaults to all fields outside the `inner` forms. */
   tells?: readonly string[]
   /**
-   * `year`: a person may ask for it once a year, known by their identity number where the form asks who they are; what they have withdrawn does not count.
-   * `at a time`: an organisation or a member has only one open about the same thing that was chosen.
+   * Prevents duplicates.
+   * - `year`: one case per person per year, matched by identity number if the form has one. Withdrawn cases do not count.
+   * - `at a time`: one open case per organisation or member for the same selected record.
    */
   once?: 'year' | 'at a time'
-  /** Whoever opens it for themselves by a side that is `named` is not asked who they are. `words`: what the time line calls it, unless the usual. */
+  /** How a case is opened. A member who opens it as a `named` side is filled in automatically. `words` overrides the timeline label. */
   opens: { by: string | readonly string[]; form: string; state: string; words?: LocalizedText }
-  /** Whoever may do this at the organisation reads every case; without it, those alone who stand on a side. */
+  /** Users with this permission at the organisation can read every case. By default, only the case's sides can. */
   readers?: Permission
-  /** The question by whose answer cases are filed, such as the year: lists are cut by it. Others are filed under the year in which they were opened. */
+  /** The field by which case lists are divided, such as a year. Defaults to the year the case was opened. */
   filed?: string
   states: Readonly<Record<string, State>>
   steps: Readonly<Record<string, Step<C>>>
-  /** Clocks of the whole, from first coming into `since`, or into one of several, to any end; the promised one first. */
+  /** The overall clocks, with the promised limit first. Each runs from the first entry into a `since` state until the case ends. */
   whole: readonly { words: LocalizedText; since: string | readonly string[]; within: Within }[]
 }
 
 type Names<T> = Extract<keyof T, string>
 type Some<T> = T | readonly T[]
-/** Misspelt names are compile errors; the lint says the same of definitions that come from elsewhere. */
+/** Turns misspelt names into compile errors. The lint checks the same for definitions built at run time. */
 interface Checked<P extends Procedure> {
   opens: { by: Some<Names<P['sides']>>; form: Names<P['forms']>; state: Names<P['states']> }
   states: { [K in keyof P['states']]: { otherwise?: Some<Names<P['steps']>> } }
@@ -379,20 +429,25 @@ interface Checked<P extends Procedure> {
   }
 }
 
+/** Defines a procedure. Returns its argument unchanged, but makes the compiler check the names in it. */
 export const procedure = <const P extends Procedure>(declared: P & Checked<P>): Procedure => declared
 
+/** Wraps a single value in an array. Returns an array unchanged. */
 export const list = <T>(one: T | readonly T[]): readonly T[] => (Array.isArray(one) ? (one as readonly T[]) : [one as T])
 
-/** Is anybody ever waited for? What is only kept, such as a promise, is never late, and no number counts it. */
+/**
+ * Checks whether the procedure has any step that a case waits for. Record-only cases, such as pledges, are never overdue and are excluded
+ * from statistics.
+ */
 export const isHandled = ({ steps }: Pick<Procedure<unknown>, 'steps'>): boolean =>
   Object.values(steps).some(({ anytime }) => anytime !== true)
 
-/** `class.places`: the question by which another case was chosen, and what of that case is meant. */
+/** Splits a reference such as `class.places` into the field that selects a linked case and a field or step name in that case. */
 export function partsOf(reference: string): { field: string; name: string } {
   const [field = '', name = ''] = reference.split('.')
   return { field, name }
 }
 
-/** The states a step may lead to from this one. */
+/** Returns the possible target states of a step taken in the state `from`. */
 export const waysOf = ({ to }: Pick<Step<unknown>, 'to'>, from: string): string[] =>
   (typeof to === 'string' ? [to] : to.map((way) => way.to)).map((state) => (state === 'same' ? from : state))

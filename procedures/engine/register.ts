@@ -5,21 +5,21 @@ import type { Condition, Form } from './procedure.ts'
 export interface Register<C = Condition> {
   code: string
   words: LocalizedText
-  /** What is written down here and what for, in a sentence. */
+  /** One sentence on the register's contents and purpose. */
   about: LocalizedText
-  /** Who keeps one: party organisations, agencies, or both unless told. */
+  /** Who maintains such a register: party organisations or agencies. Defaults to both. */
   keptBy?: 'party' | 'agencies'
-  /** Others may choose from it in their answers: everybody can read what its entries are called. */
+  /** Forms can offer its entries as choices, so the entry names are visible to all users. */
   offered?: true
-  /** Everybody may read what its entries say, signed in or not. */
+  /** The entries are public and can be read without signing in. */
   open?: true
-  /** Each entry is a place of the tree itself: none is added here, and what it says is what the platform says of that place. */
+  /** Each entry is a node of the organisation tree and shares that node's data. Entries cannot be added through the register. */
   isPlace?: true
-  /** The first question, a text, names the entry: no two that one organisation has in use are called the same. */
+  /** The first field is a text with the entry's name, which must be unique among an organisation's active entries. */
   fields: Form<C>
 }
 
 export const register = (declared: Register): Register => declared
 
-/** The question that names an entry. */
+/** Returns the key of the field that holds an entry's name. */
 export const nameField = ({ fields }: Pick<Register<unknown>, 'fields'>): string => Object.keys(fields)[0] ?? ''

@@ -1,7 +1,7 @@
-/** Finding what can be applied for by characters, pinyin or initials: the same on the server, a phone and a counter without a network. */
+/** Searches services by Chinese characters, pinyin or initials. Shared by the server, the phone and offline counters. */
 import type { LocalizedText } from '#rules'
 
-/** Without spaces, and without the apostrophes that an input method puts between syllables. */
+/** Converts to lower case and removes spaces and the apostrophes that an input method puts between syllables. */
 const plain = (text: string) => text.replaceAll(/[\s'’]/g, '').toLowerCase()
 
 export interface Findable {
@@ -9,13 +9,18 @@ export interface Findable {
   about: string
 }
 
-/** What something is found by; made once where there are thousands. @param spelt its name in pinyin and by its initials */
+/**
+ * Builds the search keys of one item. Cache the result when there are thousands of items.
+ * @param spelt the name in pinyin and as initials, separated by spaces
+ */
 export const findable = (name: LocalizedText, about?: LocalizedText, spelt = ''): Findable => ({
   names: [name.zh, name.en, ...spelt.split(' ')].map(plain),
   about: plain(`${name.zh}|${name.en}|${about?.zh ?? ''}|${about?.en ?? ''}`),
 })
 
-/** Those whose name begins so, then those whose name holds every word, then those that say the words of themselves; else in the order given. */
+/**
+ * Returns matches ranked by: name starts with the query, name contains every word, description contains every word. Ties keep their order.
+ */
 export function findAmong<One>(all: readonly One[], typed: string, by: (one: One) => Findable): One[] {
   const [whole, words] = [plain(typed), typed.split(/\s+/).map(plain)]
   const [begin, hold, say]: [One[], One[], One[]] = [[], [], []]

@@ -1,4 +1,4 @@
-/** A register goes out to a sheet and comes back the same, also as people write it: other words for a day, no columns for what they leave alone. */
+/** Spreadsheet export and import of registers, including typed input with other date formats and missing columns. */
 import { expect, test } from 'vitest'
 import { findViolation, answersIn, cellOf, headOf, inParts, versionHead } from '../index.ts'
 import { registers } from '../definitions.ts'
@@ -6,7 +6,7 @@ import { registers } from '../definitions.ts'
 const equipment = registers.find(({ code }) => code === 'equipment')?.fields ?? {}
 const heads = Object.values(equipment).map(headOf)
 
-test('what goes out comes back', () => {
+test('an exported row is imported unchanged', () => {
   const answers = { name: '应急广播', kind: 'SPEAKER', works: 'YES', serial: '0012', boughtOn: '2025-03-01' }
   const row = Object.entries(equipment).map(([key, field]) => cellOf(field, answers[key as 'name']))
   expect(answersIn(equipment, [heads, row])).toEqual({
@@ -17,7 +17,7 @@ test('what goes out comes back', () => {
   })
 })
 
-test('a sheet says which version of an entry it was made from', () => {
+test("reads the entry's version from the version column", () => {
   const { rows, unknown } = answersIn(equipment, [
     ['名称', versionHead],
     ['广播', 3],
@@ -27,12 +27,12 @@ test('a sheet says which version of an entry it was made from', () => {
   expect(rows.map(({ version }) => version)).toEqual([3, undefined])
 })
 
-test('a time of day stays one: to Excel it is a moment of 1899', () => {
+test('reads an Excel date in 1899 as a time of day', () => {
   const opens = new Date('1899-12-30T08:30:00Z')
   expect(answersIn(equipment, [['名称'], [opens]]).rows[0]?.answers).toEqual({ name: '08:30' })
 })
 
-test('people write days, choices and columns in their own way', () => {
+test('accepts other date formats and option labels, and reports unknown and missing columns', () => {
   const sheet = [
     [null],
     ['所属单位', '名称', '类别', '状况', '启用日期', '备注'],
@@ -51,7 +51,7 @@ test('people write days, choices and columns in their own way', () => {
   expect(answersIn(equipment, [['名称'], ['广播']]).lacks).toEqual(['类别', '状况'])
 })
 
-test('spots and outlines come back to the last digit, also as people type them; long ones travel in smaller parts', () => {
+test('imports exported and typed coordinates exactly, and uses smaller batches for long outlines', () => {
   const fields = {
     spot: { type: 'spot', words: { zh: '位置', en: 'Spot' } },
     outline: { type: 'outline', words: { zh: '边界', en: 'Outline' } },

@@ -1,4 +1,4 @@
-/** A register as a sheet of Excel: a column for each question, in the words people read, the same on the way out and in. */
+/** Excel export and import of registers. Both use one column per field, with the labels that users see. */
 import type { CompiledCondition } from './compiledCondition.ts'
 import { type Answers, isMember } from './form.ts'
 import { groundAsText, groundIn } from './ground.ts'
@@ -6,15 +6,15 @@ import type { Field, Form } from './procedure.ts'
 
 export type Cell = string | number | boolean | Date | null
 
-/** The organisation or agency to which an entry belongs, and the last day on which it is used. */
+/** Headers for the organisation or agency that owns an entry, and for the entry's last day of use. */
 export const unitHead = '所属单位'
 export const untilHead = '用到哪天'
-/** The version of the entry that was written out: so a sheet that has lain about does not put back what has changed since. */
+/** Header for the entry's version at export. It prevents an old spreadsheet from overwriting newer changes. */
 export const versionHead = '版本（不要改）'
 
 export const headOf = ({ short, words }: Field<CompiledCondition>): string => (short ?? words).zh
 
-/** An answer as a cell: options by their Chinese words, days as days. */
+/** Converts an answer to a cell value. Options become Chinese labels, and days become dates. */
 export function cellOf({ type, options = {} }: Field<CompiledCondition>, value: unknown): Exclude<Cell, boolean> {
   if (value === undefined) return null
   if (type === 'day') return new Date(`${value as string}T00:00:00Z`)
@@ -27,9 +27,9 @@ export function cellOf({ type, options = {} }: Field<CompiledCondition>, value: 
   return chosen.map((one) => options[one]?.zh ?? one).join('、')
 }
 
-/** What a cell says, without what no database keeps: the null character, and halves of characters. */
+/** Returns a cell's text without null characters and lone surrogates, which the database cannot store. */
 export function textIn(cell: Cell | undefined): string {
-  // Excel keeps fifteen digits of a number: a longer one is shown as damaged, and is taken for no identity or case number.
+  // Excel keeps only 15 digits. Use scientific notation for longer numbers, so they are not accepted as identity or case numbers.
   if (typeof cell === 'number' && Math.abs(cell) >= 1e15) return cell.toExponential(5).toUpperCase()
   if (!(cell instanceof Date))
     return String(cell ?? '')
@@ -37,17 +37,17 @@ export function textIn(cell: Cell | undefined): string {
       .replaceAll(/\p{Cs}/gu, '')
       .trim()
   if (Number.isNaN(cell.getTime())) return '?'
-  // A time without a day is one of 1899 to Excel.
+  // Excel stores a time without a date as a date in 1899.
   return cell.getUTCFullYear() < 1900 ? cell.toISOString().slice(11, 16) : cell.toISOString().slice(0, 10)
 }
 
-/** Wide digits and signs as narrow ones, without spaces. */
+/** Converts full-width characters to half-width and removes whitespace. */
 export const narrow = (text: string): string => text.normalize('NFKC').replaceAll(/\s/g, '')
 
-/** A day as people write it: 2026-3-1, 2026/3/1, 2026.3.1, 2026年3月1日, 20260301, with a time behind it or without. What is no day stays as it is. */
+/** Converts 2026-3-1, 2026/3/1, 2026.3.1, 2026年3月1日 or 20260301, with an optional time, to YYYY-MM-DD. Returns other text unchanged. */
 export function dayIn(text: string): string {
   const plain = narrow(text.replace(/[\sT]+\d\d?:\d\d(:\d\d(\.\d+)?)?$/, ''))
-  // A day that is pasted into a column of text shows as Excel counts it.
+  // A date pasted into a text column appears as an Excel serial number.
   if (/^[1-5]\d{4}(\.\d{1,10})?$/.test(plain))
     return new Date(Date.UTC(1899, 11, 30 + Math.floor(Number(plain)))).toISOString().slice(0, 10)
   const [, year, month = '', day = ''] =
@@ -55,7 +55,7 @@ export function dayIn(text: string): string {
   return year === undefined ? text : `${year}-${month.padStart(2, '0')}-${day.padStart(2, '0')}`
 }
 
-/** How people say that something has no last day. */
+/** Matches the usual ways to write "no end date". */
 export const noEnd = /^(|长期|长期有效|长期使用|永久|不限|无|[-—/]+)$/
 
 /** Parses a cell as an answer. Invalid text is returned unchanged for `findViolation` to report. */
@@ -77,25 +77,25 @@ export function answerIn({ type, telephone, options = {} }: Field<CompiledCondit
 }
 
 export interface SheetRow {
-  /** As Excel numbers it. */
+  /** The row number shown in Excel. */
   line: number
   answers: Answers
   unit: string
-  /** Absent where the sheet has no such column. */
+  /** Absent if the spreadsheet has no such column. */
   until?: string | null
-  /** Absent where the sheet does not say. */
+  /** Absent if the row has no version. */
   version?: number
 }
 
-/** A head as it is compared: people break it into lines, and mark with a star what must be filled in. */
+/** Normalises a header for comparison. Users add line breaks, and asterisks for required columns. */
 export const plainHead = (head: string): string => narrow(head).replaceAll('*', '').toLowerCase()
 
-/** So many rows may stand above the heads: a title, who filled it in and when. */
+/** Maximum number of rows above the header row, for a title, author and date. */
 const mostAbove = 20
 
 /**
- * The rows of a sheet below the row that names the most columns; columns with other names are left out, empty rows too.
- * @returns `asks`: the questions that have a column; `lacks`: columns of questions that must be answered and are not there
+ * Parses the rows below the header row, which is the row that matches the most fields. Skips unknown columns and empty rows.
+ * @returns `asks`: keys of the fields that have a column; `lacks`: headers of missing required columns
  */
 export function answersIn(
   fields: Form<CompiledCondition>,
@@ -135,10 +135,10 @@ export function answersIn(
   }
 }
 
-/** One request holds 50,000 values at most, of which a corner of an outline is three, and 4 MB, of which a character is three bytes. */
+/** A request is limited to 50,000 values (an outline vertex counts as three) and 4 MB (a character takes three bytes). */
 const most = { values: 30_000, characters: 1_000_000 }
 
-/** Rows in parts that one request can carry. */
+/** Splits rows into batches that each fit in one request. */
 export function inParts(rows: readonly SheetRow[], mostRows: number): SheetRow[][] {
   const parts: SheetRow[][] = []
   let room = 0

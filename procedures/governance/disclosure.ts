@@ -1,6 +1,7 @@
 /**
- * 党务、村（居）务、财务公开: written down by one, checked by another, read by everybody until its day; some party affairs by members only. Source: 村民委员会组织法 35, 37,
- * 城市居民委员会组织法 34, 36, 党务公开条例 2, 15.
+ * Disclosure of party, village and financial affairs (党务、村（居）务、财务公开). One person writes it and another reviews it. It is then
+ * public until its end date; some party affairs are for members only. Source: 村民委员会组织法 35, 37, 城市居民委员会组织法 34, 36,
+ * 党务公开条例 2, 15.
  */
 import { reach } from '../learning/threeReviews.ts'
 import { procedure } from '../engine/procedure.ts'
@@ -102,7 +103,7 @@ export const disclosure = procedure({
   states: {
     WRITTEN: { words: { zh: '待审核', en: 'To be checked' }, within: 'OPEN-TIMES.check' },
     RETURNED: { words: { zh: '待修改', en: 'To be corrected' }, within: 'OPEN-TIMES.check' },
-    // What the law wants shown is put right and shown again: one person alone does not make it disappear.
+    // A legally required disclosure must be corrected and republished. One person alone cannot remove it.
     TAKEN_BACK: { words: { zh: '收回改正中', en: 'Taken back to be corrected' }, within: 'OPEN-TIMES.check' },
     SHOWN: { words: { zh: '公开中', en: 'Open to all' }, shown: 'everybody', ...shown },
     SHOWN_BELOW: { words: { zh: '党内公开中', en: 'Open to members' }, shown: 'below', ...shown },

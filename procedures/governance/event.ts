@@ -1,6 +1,7 @@
 /**
- * 指挥调度: something happens; the township, or the county where it is grave, calls who must go, and says when it is over. Whoever called also has the last word:
- * those who went do not leave before. The county reports it upwards, and its head is told of what is grave. Source: 突发事件应对法 17, 60, 72, 92.
+ * Emergency command and dispatch (指挥调度). The township dispatches units, or the county does for serious incidents. Units may leave only
+ * after the commander confirms that the incident is over. The county reports to the next level, and its head is notified of level III and
+ * above. Source: 突发事件应对法 17, 60, 72, 92.
  */
 import { type Field, type Form, procedure } from '../engine/procedure.ts'
 import { onDuty } from './duty.ts'
@@ -8,7 +9,7 @@ import { onDuty } from './duty.ts'
 const station = { type: 'entry', among: { register: 'stations' } } as const
 const another = { words: { zh: '还有吗？', en: 'Anybody else?' }, ...station, optional: true } as const
 
-/** The first leads; each finds it on their list. Nobody is rung up by this. */
+/** The dispatched units; the first one leads. Each gets a task, but the platform does not phone them. */
 const called = {
   unit: {
     words: { zh: '派哪个单位牵头？先打电话叫人，再记在这里', en: 'Who goes, and leads? Call them by telephone first, then write it down' },
@@ -35,7 +36,7 @@ const called = {
   task: { words: { zh: '到了先做什么？', en: 'What is to be done first?' }, short: { zh: '任务', en: 'Task' }, type: 'text' },
 } as const satisfies Form
 
-/** Whoever is called later. */
+/** Units dispatched later. */
 const more = {
   fourth: {
     words: { zh: '再派哪个单位？先打电话叫人，再记在这里', en: 'Who else goes? Call them by telephone first, then write it down' },
@@ -67,7 +68,7 @@ const whom = { type: 'entry', among: { answered: units } } as const
 
 const [isRoutine, isGrave] = ['answers.level == "ROUTINE"', 'answers.level in ["III", "II", "I"]']
 const commanders = ['town', 'county', 'prefecture', 'province'] as const
-/** What the county commands is not for the township to steer. */
+/** The township commands only routine incidents. */
 const commanding = { from: ['CALLED', 'ON_SITE'], by: commanders, whenBy: { town: isRoutine }, anytime: true } as const
 const toCheck = [{ when: isRoutine, to: 'TOWN_CHECKS' }, { to: 'COUNTY_CHECKS' }] as const
 const toCall = [{ when: isRoutine, to: 'TOWN' }, { to: 'COUNTY' }] as const
@@ -78,7 +79,7 @@ const outcome = { paper: { zh: '处置报告', en: 'Report on the response' }, r
 const nobodyGoes = { words: { zh: '不用派人', en: 'Nobody need go' }, to: 'DISMISSED', form: 'dismissal', anytime: true } as const
 const upwards = { form: 'worse', anytime: true, most: 3 } as const
 const command = { words: { zh: '接手指挥', en: 'Take command' }, to: 'CALLED', again: true, form: 'respond' } as const
-/** Whoever has asked those above need not wait for their answer. */
+/** A commander who has escalated may dispatch units without waiting for the reply. */
 const meanwhile = { ...command, words: { zh: '不等上级，先派人', en: 'Call who goes without waiting' }, anytime: true } as const
 
 export const event = procedure({
@@ -95,7 +96,7 @@ export const event = procedure({
   sides: {
     town: { matter: 'ANY', level: 'TOWNSHIP' },
     county: { matter: 'EMERGENCY', level: 'COUNTY' },
-    // The same duty room once more: its report upwards has a clock of its own.
+    // The same duty room as `county`. It is a separate side because its report to the next level has its own deadline.
     reporter: { matter: 'EMERGENCY', level: 'COUNTY' },
     head: { matter: 'GOVERNMENT', level: 'COUNTY', head: true },
     prefecture: { matter: 'EMERGENCY', level: 'PREFECTURE' },
@@ -351,7 +352,7 @@ export const event = procedure({
     takeBack: { from: ['PREFECTURE', 'PROVINCE'], by: 'county', ...meanwhile },
     prefectureTakesBack: { from: 'PROVINCE', by: 'prefecture', ...meanwhile },
     dismiss: { from: 'TOWN', by: 'town', ...nobodyGoes },
-    // What waits for the county is not for the township to end, and what is grave not for a clerk.
+    // The township cannot dismiss an incident that waits for the county. From level III, only the county's head can.
     dismissAbove: { from: 'COUNTY', by: ['county', 'head'], whenBy: { county: `!(${isGrave})` }, ...nobodyGoes },
     reportUp: {
       words: { zh: '已向上级报告', en: 'Reported to the next level' },

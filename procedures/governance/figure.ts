@@ -1,6 +1,6 @@
 /**
- * 数字有误: anybody with a post says that a figure is wrong. Numbers are only ever counted from records, so whoever keeps those of that organisation puts the record
- * right, or explains the number. Source: 政务数据共享条例 26.
+ * Disputed figure (数字有误): any user with a post can report a wrong statistic. Statistics are always computed from records, so the
+ * organisation either corrects the record or explains the figure. Source: 政务数据共享条例 26.
  */
 import { procedure } from '../engine/procedure.ts'
 

@@ -1,4 +1,4 @@
-/** 交接班: whoever ends a shift writes down what happened and what is left; whoever comes next says that they have it. */
+/** Shift handover (交接班). The outgoing officer records events and unfinished work, and the incoming officer confirms. */
 import { procedure } from '../engine/procedure.ts'
 import { onDuty } from './duty.ts'
 

@@ -1,4 +1,7 @@
-/** 报材料: what was asked for in a request that stands, reported where it was read. Whoever asked has it at once. Who owes it when: server/modules/core/cases/reporting/dueSubmissions.ts. */
+/**
+ * A submission (报材料) in reply to an active information request. The requester receives it immediately. For which units must submit and
+ * when, see server/modules/core/cases/reporting/dueSubmissions.ts.
+ */
 import { procedure } from '../engine/procedure.ts'
 
 export const infoAnswer = procedure({

@@ -1,6 +1,6 @@
 /**
- * 对要材料提意见: whoever has to report something says why they should not. Whoever asks for it answers; who is not content asks the next level, once. Offices never
- * learn who it was.
+ * Objection to an information request (对要材料提意见). The requester replies, and the objector may appeal once to the next level. Offices
+ * never see which person objected.
  */
 import { procedure } from '../engine/procedure.ts'
 
@@ -60,7 +60,7 @@ export const infoObjection = procedure({
         },
       },
       place: { words: { zh: '单位', en: 'Unit' }, type: 'entry', brought: true },
-      // Typed in earlier cases, which keep it.
+      // Older cases store the unit as typed text.
       unit: { words: { zh: '单位', en: 'Unit' }, type: 'text', brought: true },
     },
     answer: { answer: { words: { zh: '为什么还要报？', en: 'Why is it needed?' }, short: { zh: '答复', en: 'Answer' }, type: 'text' } },

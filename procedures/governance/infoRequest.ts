@@ -1,6 +1,6 @@
 /**
- * 向下要材料: whoever wants something reported from below says so first. What is on record is not asked for again; the rest another person agrees to, those below
- * read what it costs them, and it ends on its day. Source: 整治形式主义为基层减负若干规定 (2024).
+ * Information request to lower levels (向下要材料). Data that the platform already has cannot be requested. Other requests need a second
+ * person's approval, show recipients the time they cost, and expire on their end date. Source: 整治形式主义为基层减负若干规定 (2024).
  */
 import { procedure } from '../engine/procedure.ts'
 
@@ -119,7 +119,8 @@ export const infoRequest = procedure({
         between: [1, 10_000],
         when,
       },
-      // Counted from the tree and the calendar, so that the price is that of what is really asked (server/modules/core/cases/reporting/requests.ts).
+      // Calculated from the organisation tree and the calendar, so that the cost matches the actual request
+      // (server/modules/core/cases/reporting/requests.ts).
       whom: { words: { zh: '谁报', en: 'Who reports' }, type: 'text', brought: true, listed: true },
       units: { words: { zh: '几个单位报', en: 'Units' }, type: 'number', brought: true },
       dueBy: { words: { zh: '哪天前报', en: 'Due each time' }, type: 'text', brought: true, listed: true },

@@ -1,4 +1,7 @@
-/** 村务广播申请: a member asks that something be announced over the village loudspeaker; the branch checks it, and what concerns money the secretary agrees to. */
+/**
+ * Loudspeaker announcement (村务广播申请). A member requests it and the branch reviews it. An announcement about money also needs the
+ * secretary's approval.
+ */
 import { procedure } from '../engine/procedure.ts'
 
 export const loudspeaker = procedure({

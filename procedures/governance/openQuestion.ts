@@ -1,4 +1,7 @@
-/** 公开事项提问: anybody who reads what was disclosed asks; whoever disclosed it answers in time, and the answer stands beside it for all unless it names others. */
+/**
+ * A reader's question about a disclosure (公开事项提问). The publisher must reply by a deadline. The reply is published with the disclosure
+ * unless it names other people.
+ */
 import { procedure } from '../engine/procedure.ts'
 
 export const openQuestion = procedure({

@@ -1,4 +1,4 @@
-/** 借用活动室: a member asks for the activity room of the branch, whoever looks after it answers. */
+/** 借用活动室: a member asks to borrow the branch's activity room, and a branch officer approves or refuses. */
 import { procedure } from '../engine/procedure.ts'
 
 export const roomLoan = procedure({

@@ -1,4 +1,7 @@
-/** 换班: somebody cannot take a shift, and asks. Whoever leads allows it, so that nobody gives away the shift of another; then it is whose who says so, and the roster too. */
+/**
+ * Shift swap (换班). The head must approve the request, so that no officer can give away another's shift. A colleague then accepts the
+ * shift, which updates the roster.
+ */
 import { procedure } from '../engine/procedure.ts'
 import { onDuty } from './duty.ts'
 

@@ -1,4 +1,7 @@
-/** 选拔任用: from the motion to the end of probation. Checks, days and what is written into the file: server/modules/intranet/appointments. */
+/**
+ * Cadre appointment (选拔任用), from the motion to the end of probation. Validation, dates and personnel file updates are in
+ * server/modules/intranet/appointments.
+ */
 import { procedure, say } from '../engine/procedure.ts'
 
 const heads = { type: 'number', between: [0, 99] } as const
@@ -20,12 +23,12 @@ export const cadreAppointment = procedure({
   basis: 'CADRE-QUORUM',
   page: '/console/appointments',
   sides: { office: { may: 'keep:personnel' }, head: { may: 'decide:personnel' }, machine: 'machine' },
-  // Brought with every step, and in no form: the person and their kin, as far as they have accounts.
+  // The accounts of the candidate and their relatives. The module supplies them with every step; they are in no form.
   apart: 'apart',
   watchedBy: 'head',
   forms: {
     motion: {
-      // First, so that the case is about the position, and is found when that is abolished.
+      // This field comes first so that the case is linked to the position, and can be found if the position is abolished.
       position: {
         words: say('拟任哪个职位？', 'For which position?'),
         short: say('拟任职务', 'Position'),

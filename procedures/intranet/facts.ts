@@ -1,4 +1,7 @@
-/** What each kind of fact in a person's file says, beside its first and last day. They are forms, so the pages and the checks of cases serve them too. */
+/**
+ * The fields of each kind of fact in a personnel file, apart from its start and end dates. They are defined as forms to reuse the
+ * components and validation of cases.
+ */
 import { ethnicities } from '#contract/codes'
 import { type FactKind, levels } from '#contract/intranet/personnel'
 import { grades } from '#rules/grades'

@@ -1,4 +1,4 @@
-/** The door of what is defined for the intranet alone. A definition is one line here. */
+/** Entry point for the intranet's definitions. Register new intranet procedures here. */
 import type { Procedure } from '../engine/procedure.ts'
 import { cadreAppointment } from './appointment.ts'
 import { cadreTravel } from './travel.ts'

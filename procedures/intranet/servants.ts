@@ -1,4 +1,7 @@
-/** What is decided about civil servants: the office writes it down, its head decides. Checks and facts: server/modules/intranet/servants. */
+/**
+ * Personnel decisions about civil servants. The office prepares each case and its head decides. Validation and personnel file updates are
+ * in server/modules/intranet/servants.
+ */
 import { grades } from '#rules/grades'
 import { type Field, procedure, say } from '../engine/procedure.ts'
 

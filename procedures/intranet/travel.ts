@@ -1,4 +1,7 @@
-/** 因私出国（境）: approved, the certificate handed out, and back in time. What is written into the file: server/modules/intranet/appointments. */
+/**
+ * Private travel abroad (因私出国（境）): approval, then handing out the travel document, then its return by a deadline. Personnel file
+ * updates are in server/modules/intranet/appointments.
+ */
 import { procedure, say } from '../engine/procedure.ts'
 
 export const cadreTravel = procedure({
@@ -12,7 +15,7 @@ export const cadreTravel = procedure({
   basis: 'CADRE-TRAVEL',
   page: '/console/travel',
   sides: { office: { may: 'keep:personnel' }, head: { may: 'decide:personnel' } },
-  // Brought with every step, and in no form: the person and their kin, as far as they have accounts.
+  // The accounts of the traveller and their relatives. The module supplies them with every step; they are in no form.
   apart: 'apart',
   watchedBy: 'head',
   once: 'at a time',

@@ -1,4 +1,4 @@
-/** 资讯: written by one, read by three others, then on everybody's phone until its day. */
+/** News article (资讯). Three people other than the author review it. It is then published in the phone app until its end date. */
 import { procedure } from '../engine/procedure.ts'
 import * as reviewed from './threeReviews.ts'
 

@@ -1,6 +1,6 @@
 /**
- * 培训报名: a branch enrols a member in a class; whoever holds it gives places, and says afterwards who was there. The hours stand in the ledger of the member
- * by themselves (server/modules/party-life/study/trained.ts).
+ * Class enrolment (培训报名). A branch enrols a member; the organiser assigns places and records attendance. The hours are added to the
+ * member's study ledger automatically (server/modules/party-life/study/trained.ts).
  */
 import { procedure } from '../engine/procedure.ts'
 

@@ -1,4 +1,7 @@
-/** 制播: a film from its topic to the stations and branches, and off again by itself on the day its licence ends. */
+/**
+ * Film production and release (制播), from topic approval to release to stations and branches. A film is unpublished automatically when its
+ * licence ends.
+ */
 import { languages } from '../engine/languages.ts'
 import { type Form, procedure } from '../engine/procedure.ts'
 import * as reviewed from './threeReviews.ts'
@@ -17,7 +20,7 @@ const shown = {
 } as const
 const notWhoDid = ['open', 'deliver', 'correct', 'final'] as const
 
-/** Asked again whenever it is extended. */
+/** Also used to renew the licence. */
 const licence = {
   licence: {
     words: {
@@ -128,7 +131,7 @@ export const film = procedure({
     SHOWN: { words: { zh: '播放中', en: 'Released' }, shown: 'everybody', ...shown },
     SHOWN_BELOW: { words: { zh: '党员播放中', en: 'Released to members' }, shown: 'below', ...shown },
     ...reviewed.states,
-    // To cut a film again takes longer than to write a sentence anew.
+    // Re-editing a film takes longer than correcting an article.
     RETURNED: { ...reviewed.states.RETURNED, within: 'PUBLISH-REVIEW.remake' },
   },
   steps: {

@@ -1,12 +1,13 @@
 /**
- * 三审三校: whatever is published is read three times, each time by another person, who also proofreads it, and never by its author. A review is one step with its
- * verdict, so that whoever judged once, whichever way, keeps to that review when it comes back corrected. Where an organisation has too few people, its superior reads.
+ * Editorial review (三审三校). Three different people, none of them the author, review and proofread each publication. Passing and
+ * returning are the same step, so a reviewer stays limited to the same stage when corrected work comes back. If an organisation has too few
+ * people, its superior reviews.
  */
 import type { LocalizedText } from '#rules'
 
 export const sides = { staff: { may: 'take:case' }, head: { may: 'decide:case' }, machine: 'machine' } as const
 
-/** Whom it is for. */
+/** The audience field. */
 export const reach = {
   words: { zh: '给谁看？', en: 'Who is it for?' },
   short: { zh: '范围', en: 'For' },
@@ -49,7 +50,7 @@ export const forms = {
   },
   why: { reason: { words: { zh: '为什么？', en: 'Why?' }, short: { zh: '原因', en: 'Reason' }, type: 'text' } },
 } as const
-/** What reviewers and authors tell each other. */
+/** Internal forms between reviewers and authors, which are not published. */
 export const inner = ['review', 'recall', 'why'] as const
 
 const within = 'PUBLISH-REVIEW.check'
@@ -73,7 +74,11 @@ const review = <const From extends string, const Not extends string, const To ex
   to: To,
 ) => ({ words, from, form: 'review', notWhoDid, to: [...to, { to: 'RETURNED' }] }) as const
 
-/** @param authors steps by which somebody becomes its author @param passed where it goes after the last review */
+/**
+ * Builds the review, recall and expiry steps.
+ * @param authors the steps that make a person an author
+ * @param passed the target states after the final review
+ */
 export const steps = <const Author extends string, const To extends readonly { when: string; to: string }[]>(
   authors: readonly Author[],
   passed: To,

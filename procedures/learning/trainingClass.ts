@@ -1,4 +1,7 @@
-/** 培训班: announced by a committee to everybody below it, until its last day. Whoever enrolled hears when it changes or is called off (enrolment.ts). */
+/**
+ * Training class (培训班). A committee announces it to all organisations below it, until its last day. Enrolled members are notified of
+ * changes and cancellation (enrolment.ts).
+ */
 import { procedure } from '../engine/procedure.ts'
 
 export const trainingClass = procedure({
@@ -39,7 +42,7 @@ export const trainingClass = procedure({
         words: { zh: '全程参加，记多少学时？', en: 'How many hours of study is it for those who attend all of it?' },
         short: { zh: '学时', en: 'Hours' },
         type: 'number',
-        // No more than its days can hold (server/modules/core/cases/classes.ts).
+        // The server also limits the hours by the number of days (server/modules/core/cases/classes.ts).
         between: [0.5, 3000],
         fractions: true,
         listed: true,

@@ -1,4 +1,4 @@
-/** 培训需求: a branch or committee says what its people should learn; its superior answers with a class, or says why there is none. */
+/** Training request (培训需求) from a branch or committee. Its superior offers a class or gives a reason for refusing. */
 import { procedure } from '../engine/procedure.ts'
 
 export const trainingNeed = procedure({

@@ -1,4 +1,4 @@
-/** 预约参观: a hall is visited by a school or a group, or by a branch with its members. What is kept of a visit is how many came. */
+/** Booking of an exhibition hall visit (预约参观) by a school, group or branch. Attendance is recorded only as a headcount. */
 import { languages } from '../engine/languages.ts'
 import { type Procedure, procedure, type Side } from '../engine/procedure.ts'
 
@@ -179,7 +179,7 @@ export const branchVisit = visited(
   { may: 'take:case' },
   {
     code: 'branch-visit',
-    // Those who are to come along.
+    // Lets the branch's members see the visit that they will join.
     readers: 'read:case',
     words: { zh: '组织党员参观展厅', en: 'Visit an exhibition with the branch' },
     about: {

@@ -1,4 +1,7 @@
-/** 发展党员: five stages and 25 steps, from the application to the archive. Days, meetings and the record of the person: server/modules/membership/admission. */
+/**
+ * Member admission (发展党员): five stages and 25 steps, from application to archiving. Date checks, meetings and updates to the member
+ * record are in server/modules/membership/admission.
+ */
 import { procedure, say } from '../engine/procedure.ts'
 import { admissionForms } from './admissionForms.ts'
 
@@ -7,9 +10,9 @@ const sometime = { within: 'DEV-TIMES.longest' } as const
 const byLaw = { until: 'dueOn' } as const
 
 const branch = { by: 'branch' } as const
-/** The machine takes it once the record of the meeting is confirmed. */
+/** The machine takes these steps when the meeting record is confirmed. */
 const meeting = { by: ['branch', 'machine'] } as const
-/** Whoever acted for the branch does not act for the committee. */
+/** Separation of duties: a person who acted for the branch cannot act for the committee. */
 const committee = {
   by: 'committee',
   prepares: true,
@@ -162,7 +165,7 @@ export const admission = procedure({
     },
     archive: { words: say('登记材料已归档', 'Note the archiving'), from: 'FULL', ...committee, to: 'ARCHIVED', form: 'archive' },
 
-    // The committee does not agree, or has let six months pass.
+    // Steps for when the committee disagrees, or has not decided within six months.
     unchoose: {
       words: say('退回支部', 'Send it back'),
       from: 'CHOSEN',

@@ -1,4 +1,4 @@
-/** 发展党员: what is asked at each step. Every day is the one on which it happened, which may be long before it is written down. */
+/** The forms for each step of member admission (发展党员). Each date is when the event happened, which may be long before it is entered. */
 import { educations, ethnicities } from '#contract/codes'
 import { type Field, type Form, say } from '../engine/procedure.ts'
 
@@ -15,7 +15,7 @@ const bookNumber = text('《入党志愿书》编号', 'Number of the applicatio
 const settledOn = day('党委哪天审批的？', 'When did the committee decide?')
 const findings = text('这半年表现怎样，还有什么不足？', 'How did this half year go, and what is lacking?')
 
-/** Nobody is asked: it stands in the confirmed record of the meeting. */
+/** Copied from the confirmed meeting record. */
 const meeting = {
   gathering: known('text', '会议', 'Meeting'),
   resolved: known('text', '决议', 'Resolution'),
@@ -23,7 +23,7 @@ const meeting = {
   countedEn: known('text', '表决情况（英文）', 'Votes, in English'),
 }
 
-/** The papers of a file, in the order of the archive. */
+/** The documents in an admission file, in archive order. */
 const papers = {
   application: say('入党申请书', 'Application'),
   talk: say('同入党申请人谈话记录', 'Record of the talk'),
@@ -142,7 +142,8 @@ export const admissionForms = {
       options: { COMMITTEE: say('党员档案，党委保存', 'With the committee'), PERSONNEL: say('本人人事档案', 'In the personnel file') },
     },
   },
-  // The day of a meeting is that of its record, and the end of a probation has gone into the record of the member.
+  // Two kinds of date cannot be corrected here: meeting dates come from the meeting record, and the end of probation is already in the
+  // member record.
   correction: {
     which: {
       words: say('哪个日子登记错了？', 'Which day is wrong?'),

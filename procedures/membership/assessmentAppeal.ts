@@ -1,7 +1,10 @@
-/** 考核申诉: a unit disputes one line of its result, and somebody decides who had no hand in it. Its consequences: server/modules/appraisal/assessments/results/appeal.ts. */
+/**
+ * Assessment appeal (考核申诉). A unit disputes one indicator of its result, and a person not involved in that result decides. Step hooks:
+ * server/modules/appraisal/assessments/results/appeal.ts.
+ */
 import { procedure, say } from '../engine/procedure.ts'
 
-/** What nobody is asked, since the assessment knows it. */
+/** Builds a field whose value the assessments module supplies. */
 export const known = <const T extends string>(type: T, zh: string, en: string) => ({ words: say(zh, en), type, brought: true }) as const
 
 const reason = {

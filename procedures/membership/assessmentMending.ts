@@ -1,6 +1,7 @@
 /**
- * 考核整改: what a result asks a unit to put right, where no records can show it. It is opened when the result is told. Unlike `rectification`, which a branch
- * gives one of its members and verifies itself, the unit answers as a whole, and to the office that assessed it.
+ * Rectification after an assessment (考核整改), for problems whose fix cannot be seen in the platform's records. It opens when the unit
+ * receives its result. The unit reports to the assessing office. This differs from `rectification`, which a branch assigns to one member
+ * and verifies itself.
  */
 import { procedure, say } from '../engine/procedure.ts'
 import { known } from './assessmentAppeal.ts'

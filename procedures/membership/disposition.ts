@@ -1,4 +1,7 @@
-/** 不合格党员组织处置: the member is heard, the committee looks first, the branch votes; an end needs the organisation department too. No discipline. */
+/**
+ * Disposition of an unqualified member (不合格党员组织处置): hearing of the member, preliminary review by the committee, branch vote, then
+ * approval. Ending a membership also needs the organisation department's approval. This is not a disciplinary procedure.
+ */
 import { procedure, say } from '../engine/procedure.ts'
 
 const soon = { within: 'MEM-TIMES.answer' } as const

@@ -1,4 +1,7 @@
-/** 党费减免: a member in hardship pays less or nothing for some months. The branch considers it, the committee above approves. */
+/**
+ * Dues relief (党费减免): a member in hardship pays less or nothing for some months. The branch reviews the request and the superior
+ * committee approves it.
+ */
 import { procedure } from '../engine/procedure.ts'
 
 export const duesRelief = procedure({

@@ -1,12 +1,12 @@
 /**
- * 换届选举: request, candidates, meeting, count, report, reply. Ballots are paper; what is written down here is what the tellers counted. Lists and counts are
- * the `own` answers of server/modules/membership/elections, which also brings what comes `next`.
+ * Committee election (换届选举): request, nomination, meeting, count, report and approval. Voting is on paper; the case stores the tellers'
+ * counts. Candidate lists and counts are `own` fields handled by server/modules/membership/elections, which also supplies `next`.
  */
 import { procedure, say } from '../engine/procedure.ts'
 
 const own = { words: say('内容', 'What was said'), type: 'own' } as const
 
-/** What the module knows after each step. */
+/** Fields that the elections module supplies with each step. */
 const course = {
   noted: { ...own, brought: true },
   named: { ...own, brought: true },
@@ -37,7 +37,7 @@ const onwards = [...toVote, { when: 'answers.next == "NOMINATE"', to: 'NOMINATIN
 
 const atBranch = ['NOMINATING', 'MEETING', 'SESSION', 'VOTING', 'ELECTED'] as const
 const running = ['ASKED', 'NOMINATED', 'REPORTED', ...atBranch] as const
-/** Whoever did one of these for the organisation decides nothing about it. */
+/** A person who took one of these steps for the organisation cannot approve or refuse for its superior. */
 const notWhoDid = ['open', 'nominate', 'renominate', 'meet', 'meetAgain', 'count', 'strike', 'reduce', 'decline', 'report'] as const
 const isElection = 'answers.what == "TERM" || answers.what == "BY_ELECTION"'
 const why = { words: say('为什么？', 'Why?'), short: say('原因', 'Reason'), type: 'text' } as const
@@ -47,7 +47,7 @@ const documentNo = {
   type: 'text',
   optional: true,
 } as const
-/** It is on record, and asked all the same: a post goes only to a number that two people have given. */
+/** The phone number is already stored, but is asked again: a post is granted only to a number that two people have entered. */
 const heard = { type: 'text', telephone: true, optional: true } as const
 
 export const election = procedure({
@@ -255,7 +255,7 @@ export const election = procedure({
       anytime: true,
       most: 9,
     },
-    // Whoever has lost cannot call it off.
+    // Not allowed after a count, so that a losing candidate cannot cancel the election.
     withdraw: {
       words: say('撤回请示', 'Withdraw the request'),
       from: ['ASKED', 'NOMINATING', 'NOMINATED', 'MEETING'],

@@ -1,4 +1,4 @@
-/** 公开承诺: what a member promises before the branch, and how it goes. Nobody is waited for and nothing is measured. */
+/** Public pledge (公开承诺): a member's pledge to the branch, with progress notes. It creates no tasks and is excluded from statistics. */
 import { procedure } from '../engine/procedure.ts'
 
 export const promise = procedure({

@@ -1,4 +1,7 @@
-/** 整改事项: what a branch puts right, by whom and until when; verified by neither the owner nor whoever reported it done. */
+/**
+ * Rectification item (整改事项): a problem that a branch must fix, with an owner and a deadline. Neither the owner nor the person who
+ * reported it done may verify it.
+ */
 import { procedure } from '../engine/procedure.ts'
 
 export const rectification = procedure({

@@ -1,11 +1,14 @@
-/** 党籍和状态变动: contact, a stay abroad, suspension and the ends of a membership, each by a paper. Days and the record: server/modules/membership/standing. */
+/**
+ * Membership status changes (党籍和状态变动): lost contact, stays abroad, suspension and termination. Each change produces a document. Date
+ * checks and updates to the member record are in server/modules/membership/standing.
+ */
 import { procedure, say } from '../engine/procedure.ts'
 
-/** What the branch only finds to be so; nobody approves it. */
+/** Changes that the branch records without approval. */
 const found = "['LOST_CONTACT', 'FOUND', 'ABROAD', 'BACK']"
-/** What the members decide at their meeting. Source: 党章 Art.9. */
+/** Changes that need a vote at the general meeting. Source: 党章 Art.9. */
 const voted = "['RESIGNED', 'REMOVED_LOST', 'REMOVED_IDLE']"
-/** Of the discipline only the number of its decision comes here, never why. */
+/** Disciplinary decisions. The platform stores the decision number, but never the reason. */
 const fromOutside = "['RIGHTS_REST', 'OTHER_END']"
 
 export const standing = procedure({

@@ -1,11 +1,11 @@
 /**
- * 组织关系转接: a member goes to another committee. The sender looks after them until the receiving branch says that they have arrived, or the receipt from
- * another province is there; only then does the home change (server/modules/membership/transfers).
+ * Transfer of a member to another committee (组织关系转接). The sending committee stays responsible until the receiving branch confirms
+ * arrival, or the receipt from another province is recorded. Only then does the home branch change (server/modules/membership/transfers).
  */
 import { ethnicities, otherProvinces } from '#contract/codes'
 import { type Field, procedure, say } from '../engine/procedure.ts'
 
-/** What the module knows, and nobody is asked. */
+/** Builds a field whose value the transfers module supplies. */
 export const known = (zh: string, en: string, type: Field['type'] = 'text') => ({ words: say(zh, en), type, brought: true }) as const
 
 export const committee = {
@@ -64,7 +64,7 @@ const issued = ['SENT', 'PLACING', 'ACCEPTED', 'AWAY'] as const
 const letter = say('党员组织关系介绍信', 'Letter of introduction')
 const followedBy = ['branch', 'sender']
 
-/** Until a member has arrived the branch can be another, wherever they come from. */
+/** Steps that change the receiving branch before the member arrives. Also used for transfers from other provinces. */
 export const placing = {
   handBack: {
     words: say('不应编在本支部', 'Not for this branch'),

@@ -1,4 +1,7 @@
-/** 省外转入: a member comes from another province or the army, with a paper letter or a signed file. They are on record only once they have arrived. */
+/**
+ * Transfer from another province or the army (省外转入), with a paper letter or a signed file. The member is added to the roster only on
+ * arrival.
+ */
 import { educations, ethnicities } from '#contract/codes'
 import { procedure, say } from '../engine/procedure.ts'
 import { genderOptions, known, newBranch, placing, reason, stageOptions } from './transfer.ts'

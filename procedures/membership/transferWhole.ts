@@ -1,4 +1,7 @@
-/** 整建制转接: an organisation comes under another committee with all its members, who need do nothing. It takes the sender, its department and the receiver. */
+/**
+ * Transfer of an organisation with all its members to another committee (整建制转接). The sending committee, its organisation department
+ * and the receiving committee must agree. Members do not need to act.
+ */
 import { procedure, say } from '../engine/procedure.ts'
 import { committee, known, reason } from './transfer.ts'
 

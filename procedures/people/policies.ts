@@ -6,23 +6,26 @@ import { addMonths, dated, type LocalizedText } from '#rules'
 import { say, type TimeRule } from '../engine/procedure.ts'
 import type { Track } from './tracks.ts'
 
-/** All that is asked of somebody is on record. */
+/** The card holder's data for eligibility checks. It all comes from existing records. */
 export interface Holder {
   track: Track
-  /** In full years, today. */
+  /** Current age in full years. */
   age: number
-  /** The first day of the card. */
+  /** The card's start date. */
   since: string
 }
 
 interface Policy {
   words: LocalizedText
   gives: LocalizedText
-  /** All that are named must hold. `level`: this one or a higher; `months`: after the first day of the card. */
+  /**
+   * All given conditions must be met. `level`: this level or higher (1 is the highest). `months`: the claim period from the card's start
+   * date.
+   */
   needs: { level?: 1 | 2; underAge?: number; months?: number }
-  /** From the day on which a contact was named. */
+  /** The time limit, counted from the day a contact person is assigned. */
   within: TimeRule
-  /** The document that promises it; null for an example. */
+  /** The document that grants the service, or null for an example. */
   source: LocalizedText | null
 }
 
@@ -80,7 +83,7 @@ export const policies: Readonly<Record<string, Policy>> = {
   },
 }
 
-/** May they claim it that day? `why` names each condition that holds, or else each that does not. */
+/** Checks whether a holder is eligible on a date. `why` lists all conditions if eligible, and otherwise the unmet ones. */
 export function matchPolicy({ needs }: Policy, { track, age, since }: Holder, on: string): { holds: boolean; why: LocalizedText } {
   const found: [holds: boolean, says: LocalizedText][] = []
   if (needs.level !== undefined) {

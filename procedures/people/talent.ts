@@ -19,7 +19,7 @@ export const talent = procedure({
   },
   basis: 'TALENT-ONE',
   once: 'year',
-  // The province publishes, and is asked about it.
+  // The province publishes the notice and receives objections to it.
   sides: {
     province: { matter: 'LABOUR', level: 'PROVINCE' },
     head: { matter: 'LABOUR', level: 'PROVINCE', head: true },
@@ -190,7 +190,7 @@ export const talent = procedure({
     },
     PREFECTURE: { words: { zh: '待州市审查', en: 'To be checked by the prefecture' }, within: 'TALENT-TIMES.check' },
     JUDGED: { words: { zh: '专家评审中', en: 'With the experts' }, within: 'TALENT-TIMES.judge' },
-    // Where an intranet is paired. Nobody here is waited for.
+    // Used when an intranet is paired. No extranet user has a task in this state.
     INSIDE: { words: { zh: '专家评审中', en: 'With the experts' }, within: 'TALENT-TIMES.judge' },
     LISTED: { words: { zh: '评审通过，待审核', en: 'Chosen, to be reviewed' }, within: 'TALENT-TIMES.decide' },
     NOTICE: {
@@ -303,7 +303,7 @@ export const talent = procedure({
       notWhoDid: ['choose'],
       bulk: true,
     },
-    // What the experts think of somebody is told nowhere.
+    // No reason is recorded, because the experts' opinions are confidential.
     turnDown: { words: { zh: '评审未通过', en: 'Not chosen' }, from: 'JUDGED', by: 'province', to: 'NOT_CHOSEN' },
     goInside: {
       words: { zh: '送专家评审', en: 'Sent to the experts' },
@@ -353,7 +353,7 @@ export const talent = procedure({
       unless: 'talent-objection',
     },
     sign: { words: { zh: '已签协议', en: 'Signed' }, from: 'TO_SIGN', by: 'employer', to: 'AWARDED' },
-    // Not while the unit owes a report.
+    // Not allowed while the employer's report is due.
     pay: {
       words: { zh: '登记拨款', en: 'Note a tranche' },
       from: ['AWARDED', 'SUPPORTED'],
@@ -363,7 +363,7 @@ export const talent = procedure({
       anytime: true,
     },
     askFirst: { words: { zh: '满一年，请单位报情况', en: 'A year has passed' }, from: 'AWARDED', by: 'machine', to: 'YEAR' },
-    // Before `askYear`: the guide tells the first step of each state, and would go round for ever.
+    // Must come before `askYear`: the guide follows the first step of each state, and would otherwise loop forever.
     endFull: {
       words: { zh: '支持期满', en: 'The support has ended' },
       from: 'SUPPORTED',
@@ -395,7 +395,7 @@ export const talent = procedure({
       to: 'WITHDRAWN',
       anytime: true,
     },
-    // Whoever was judged has applied this year.
+    // Once the expert review has begun, the application counts towards the limit of one per year.
     giveUp: {
       words: { zh: '放弃申报', en: 'Give up' },
       from: ['JUDGED', 'INSIDE', 'LISTED', 'NOTICE', 'TO_AWARD', 'QUESTIONED'],

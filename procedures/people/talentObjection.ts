@@ -1,4 +1,7 @@
-/** 对公示人选提异议: anybody who knows better says so while the notice stands. Whoever published it looks into it; who it was is not told. */
+/**
+ * Objection to a talent award (对公示人选提异议), open to the public during the notice period. The publishing office investigates. The
+ * objector's identity is not disclosed.
+ */
 import { procedure } from '../engine/procedure.ts'
 
 export const talentObjection = procedure({

@@ -1,4 +1,7 @@
-/** 人才服务: the holder of a talent card claims what a policy promises. The county names somebody who can be rung, and a clock runs until it is done. */
+/**
+ * Talent service (人才服务): a card holder claims a service under a policy. The county assigns a contact person with a phone number, who
+ * must deliver it by a deadline.
+ */
 import { procedure, say } from '../engine/procedure.ts'
 import { policies } from './policies.ts'
 

@@ -4,11 +4,11 @@ import { say } from '../engine/procedure.ts'
 
 export interface Track {
   words: LocalizedText
-  /** The first is the highest; a team has none. */
+  /** Level 1 is the highest. Null for teams. */
   level: 1 | 2 | 3 | null
-  /** How long it is supported. */
+  /** The support period. */
   term: 'TALENT-TERM.full' | 'TALENT-TERM.short'
-  /** It is not applied for here, but at the department in charge of it. */
+  /** Applications go to the responsible department instead of this platform. */
   elsewhere?: true
 }
 
@@ -28,7 +28,7 @@ export const tracks: Readonly<Record<string, Track>> = {
   TEAM: { words: say('创新团队', 'Team of innovators'), level: null, term: short, elsewhere: true },
 }
 
-/** Those that are applied for here, as the options of a question. All have the full term. */
+/** Field options for the tracks that accept applications on this platform. All have the full support period. */
 export const tracksHere: Readonly<Record<string, LocalizedText>> = Object.fromEntries(
   Object.entries(tracks).flatMap(([code, { words, elsewhere }]) => (elsewhere === true ? [] : [[code, words]])),
 )

@@ -1,6 +1,6 @@
 import type { Field } from '../engine/procedure.ts'
 
-/** The question `spot` of a register. An entry that answers it stands on the public map with its name. */
+/** The location field of a register. An entry with a location appears on the public map with its name. */
 export const spot = {
   words: { zh: '地图上的位置（可不填；填了大家都看得到）', en: 'Its place on the map (optional; everybody will see it)' },
   short: { zh: '经纬度', en: 'Coordinates' },

@@ -1,4 +1,4 @@
 import type { Field } from '../engine/procedure.ts'
 
-/** A question of a register that asks for a telephone. */
+/** Shared settings for a register's telephone field. */
 export const telephone = { type: 'text', telephone: true, listed: true } as const satisfies Omit<Field, 'words'>

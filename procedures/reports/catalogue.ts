@@ -1,10 +1,11 @@
 /**
- * What can be reported: events 事件 (E) and components 部件 (C) in the classes of GB/T 30428.2. E0101 to E0106 are the standard's own sub-classes; the other
- * numbers, all times and who usually answers are a proposal that each county changes in its book (routing.ts). A code is never taken away.
+ * Report categories: events 事件 (E) and components 部件 (C), in the classes of GB/T 30428.2. E0101 to E0106 are sub-classes from the
+ * standard. The other codes, all time limits and the default units are proposals, which each county adjusts in its routing rules
+ * (routing.ts). Never remove a code.
  */
 import type { LocalizedText } from '#rules'
 
-/** Who can be given a report: a department of the county by its matter, the township, or the village or community. */
+/** The units that can handle a report: a county department (by matter), the township, or the village or community. */
 export const units = {
   URBAN: { zh: '城市管理局', en: 'Urban management' },
   HOUSING: { zh: '住房和城乡建设局', en: 'Housing and building' },
@@ -21,7 +22,7 @@ export const units = {
 }
 export type Unit = keyof typeof units
 
-/** 权属: whose ground it is on. */
+/** Ownership (权属) of the land where the problem is. */
 export const ownerships = {
   PUBLIC: { zh: '公共场所', en: 'Public ground' },
   ESTATE: { zh: '物业小区', en: 'A managed estate' },
@@ -37,7 +38,7 @@ export const timeUnits = {
   workingDays: { zh: '个工作日', en: 'working days' },
 }
 
-/** By the first three characters of a code. */
+/** Category groups, keyed by the first three characters of a category code. */
 export const groups: Readonly<Record<string, LocalizedText>> = {
   E01: { zh: '市容环境', en: 'Clean surroundings' },
   E02: { zh: '宣传广告', en: 'Signs and bills' },
@@ -57,10 +58,10 @@ export interface Category {
   unit: Unit
   time: number
   timeIn: keyof typeof timeUnits
-  /** 立案条件 and 结案条件. */
+  /** The conditions for opening (立案条件) and closing (结案条件) a report. */
   opens: string
   closes: string
-  /** Words by which people say it. */
+  /** Keywords that suggest this category. */
   signs: readonly string[]
 }
 
@@ -102,9 +103,9 @@ export const categories: readonly Category[] = table
     return { code, words: { zh, en }, unit, time: Number(time), timeIn, opens, closes, signs: signs.split(' ') }
   })
 
-/** Takes whatever fits nowhere; it never ends. */
+/** The fallback category. It cannot be disabled. */
 export const other = 'E0699'
-/** No category: a complaint about a person, which goes another way (complaint.ts). */
+/** A pseudo-category for complaints about a person, which use a separate procedure (complaint.ts). */
 export const aboutPerson = 'PERSON'
 
 export const categoryOf = (code: string): Category => categories.find((each) => each.code === code) ?? categoryOf(other)

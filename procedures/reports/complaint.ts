@@ -1,4 +1,7 @@
-/** 检举控告: what is said against a person goes to the discipline office, and to nobody else. What it finds out is not kept here. Source: 信访工作条例 30. */
+/**
+ * Complaint about a person (检举控告). Only the discipline office receives it. The investigation's findings are not stored on the platform.
+ * Source: 信访工作条例 30.
+ */
 import { procedure } from '../engine/procedure.ts'
 import { told } from './report.ts'
 

@@ -1,10 +1,12 @@
-/** What the words of a report say: what it probably is, whether it cannot wait, whether it is about a person; and what of them may be shown. */
+/** Analyses a report's text: suggests a category, detects emergencies and accusations, and redacts personal data. */
 import { categories, other } from './catalogue.ts'
 
 /**
- * The likeliest category, by the words and by what was reported in that place before. A longer word says more than a short one; history alone is never sure.
- * @param before how often each category was reported there @param ended categories that are not offered
- * @returns `confidence` from 0 to 1: its share of all that speaks for anything
+ * Suggests a category from keywords and from earlier reports in the area. Longer keywords weigh more. History alone gives a confidence
+ * below 0.5.
+ * @param before the number of earlier reports in the area, per category
+ * @param ended disabled categories
+ * @returns `confidence`: the category's share of the total weight, from 0 to 1
  */
 export function propose(
   words: string,
@@ -26,7 +28,7 @@ export function propose(
   return { category: best.code, confidence: best.weight / weighed.reduce((sum, { weight }) => sum + weight, 1) }
 }
 
-/** Whoever writes this is asked to ring 110, 119 or 120 first. */
+/** Detects an emergency. The reporter is then asked to call 110, 119 or 120 first. */
 export const isEmergency = (words: string): boolean =>
   /着火|起火|火灾|爆炸|[燃煤]气[泄味]|漏气|触电|漏电|被困|被埋|受伤|流血|晕倒|落水|溺水|打架|持刀|抢劫|救命|on fire|gas leak|injured|trapped/i.test(
     words,
@@ -36,23 +38,29 @@ const corruption = /[贪貪][污了]|[受索][贿賄]|吃拿卡要|优亲厚友|
 const official = /书记|支书|主任|干部|领导|[村乡镇县市局所站科股队组]长|民警|城管|公务员|会计|网格员|工作人员/
 const misconduct = /举报|腐败|挪用|侵占|克扣|私吞|包庇|刁难|报复|威胁|亲戚|不作为|态度恶劣|红包|[收要].{0,8}[钱礼]|款.{0,6}自己/
 
-/** Words that accuse somebody of misusing an office, beyond doubt: such a report goes to the discipline channel whatever was chosen. */
+/** Detects a clear accusation of corruption. Such a report goes to the discipline office, regardless of its category. */
 export const isAboutPerson = (words: string): boolean => corruption.test(words)
 
-/** Words of blame. They are also said of a manhole that nobody mends, and rubbish too can be 腐败: a person judges. */
+/**
+ * Detects words that suggest misconduct. Staff must judge a match: the same words can describe an unrepaired manhole, and 腐败 also means
+ * rotten.
+ */
 export const blames = (words: string): boolean => misconduct.test(words)
 
-/** An official and blame in one text. */
+/** Detects corruption, or an official and misconduct in the same text. */
 export const mayBeAboutPerson = (words: string): boolean => isAboutPerson(words) || (official.test(words) && blames(words))
 
-/** The same, but for what anybody says of work that was done badly. */
+/** Like `mayBeAboutPerson`, but ignores common complaints about poor work (不作为, 态度恶劣). */
 export const accuses = (words: string): boolean => mayBeAboutPerson(words.replaceAll(/不作为|态度恶劣/g, ''))
 
 const mail = /[\w.+-]{1,64}@[\w.-]+/g
 const digits = /(?!\d{4}-\d\d?-\d\d?(?!\d))(?<!\d-?)(?:\p{Nd}[\s.·-]?){6,}\p{Nd}[Xx]?/gu
 const ofPerson = /^(?:(?:00)?86)?1[3-9]\d{9}$|^(?:0[1-9]\d\d?)?[2-9]\d{6,7}$|^\d{17}[\dXx]$|^62\d{14,17}$/
 
-/** Could it be a telephone, an identity card or a bank card, or hold one? The number of a lamp post or of a component is none, nor are degrees. */
+/**
+ * Checks whether digits could be or contain a phone, identity card or bank card number. Lamp post numbers, component numbers and
+ * coordinates do not match.
+ */
 function isOfPerson(written: string): boolean {
   const number = written.normalize('NFKC')
   if (/^\d{1,3}\.\d{4,7}$/.test(number)) return false
@@ -60,7 +68,7 @@ function isOfPerson(written: string): boolean {
   return ofPerson.test(bare) || bare.length > 18 || (bare.length !== 16 && /1[3-9]\d{9}/.test(bare))
 }
 
-/** Without numbers of telephones, identity cards and bank cards, and without addresses of mail. */
+/** Masks phone, identity card and bank card numbers, and email addresses. */
 export const withoutNumbers = (words: string): string =>
   words.replaceAll(mail, '***').replaceAll(digits, (number) => (isOfPerson(number) ? '***' : number))
 
@@ -68,6 +76,9 @@ const personal =
   /[京津沪渝冀豫云辽黑湘皖鲁新苏浙赣鄂桂甘晋蒙陕吉闽贵粤青藏川宁琼][A-Z][\s·]?[A-Z\d]{5,6}|(?:[\p{Nd}一二三四五六七八九十-]{1,8}\s?(?:号楼?|栋|幢|单元|室))+\d*|https?:\S+/giu
 const insults = /傻[逼比b]|他妈的?|妈的|狗日的?|王八蛋|混蛋|畜生|杂种|憨包|去死|fuck\w*|bastard|idiot/gi
 
-/** Also without any long number, number plates, house numbers, links and common insults. Names it cannot know: a person reads whatever is published. */
+/**
+ * Masks email addresses, all long numbers, number plates, house numbers, links and common insults. It cannot detect names, so staff must
+ * review text before it is published.
+ */
 export const forPublic = (words: string): string =>
   words.replaceAll(mail, '***').replaceAll(digits, '***').replaceAll(personal, '***').replaceAll(insults, '***')

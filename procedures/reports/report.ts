@@ -1,6 +1,7 @@
 /**
- * 随手拍: the county's centre gives a report to a unit, the unit sees to it, and whoever reported it has the last word. A unit may say once that it is not
- * theirs, and whose it is; the third time the party committee decides. Source: GB/T 30428; 北京市接诉即办工作条例 12, 14, 17, 23.
+ * Resident's report (随手拍). The county centre assigns it to a unit, the unit fixes the problem, and the reporter confirms the result.
+ * Each unit may return it once, naming the responsible unit. On the third return, the party committee assigns it. Source: GB/T 30428;
+ * 北京市接诉即办工作条例 12, 14, 17, 23.
  */
 import { type Form, procedure, say } from '../engine/procedure.ts'
 import { categories, ownerships, timeUnits, units } from './catalogue.ts'
@@ -8,7 +9,7 @@ import { categories, ownerships, timeUnits, units } from './catalogue.ts'
 const options = Object.fromEntries(categories.map(({ code, words }) => [code, words]))
 const toFind = say('办理的人好找到它。', 'So that whoever comes finds it.')
 
-/** What somebody tells, of a thing or of a person. */
+/** The fields that the reporter fills in, shared by reports and complaints about a person. */
 export const told = {
   what: { words: say('怎么回事', 'What is wrong'), type: 'text', optional: true, why: toFind },
   photos: { words: say('照片和录音', 'Photos and voice'), type: 'files', optional: true, why: toFind },
@@ -21,7 +22,7 @@ const final = { words: say('不能再退回', 'Cannot be returned'), type: 'yes/
 
 const mentions = { words: say('提到了工作人员', 'It speaks of an official'), type: 'yes/no', brought: true } as const
 
-/** Who has it now and for how long, by the county's book as it reads at that moment. */
+/** The assigned unit and time limit, from the county's routing rules at the time of assignment. */
 const given = {
   unit: { words: say('承办单位', 'Unit'), type: 'entry', brought: true },
   time: { words: say('时限', 'Time'), type: 'number', brought: true },
@@ -29,7 +30,7 @@ const given = {
   final,
 } as const satisfies Form
 
-/** Whoever reported it reads every note, and so does anybody who joins. */
+/** Builds a form with one note. The reporter and all residents who follow the report can read it. */
 const note = (zh: string, en: string) =>
   ({
     note: {
@@ -126,7 +127,7 @@ export const report = procedure({
     again: {
       note: { words: say('哪里不对？', 'What is still wrong?'), type: 'text', why: toFind },
       after: told.photos,
-      // Not asked: the token says it, where somebody speaks whose own report was joined to this one.
+      // Set from the case token when the sender's own report was merged into this one.
       other: { words: say('并入的另一件', 'The report that was joined to it'), type: 'text', optional: true, why: toFind },
     },
     drawn: {
@@ -163,7 +164,7 @@ export const report = procedure({
   },
   steps: {
     dispatch: { words: say('派单', 'Assign'), from: 'NEW', by: 'centre', to: 'ASSIGNED', form: 'dispatch' },
-    // What speaks of an official reaches no unit until somebody has read it and found that it accuses nobody.
+    // A report that mentions an official cannot be assigned until the centre confirms that it is not an accusation.
     vouch: {
       words: say('看过了，不是反映人的问题', 'Read: it accuses nobody'),
       from: 'NEW',

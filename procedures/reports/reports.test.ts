@@ -17,14 +17,14 @@ test.each<[string, Time, string]>([
   ['2026-03-02T09:00', { n: 4, unit: 'workingHours' }, '2026-03-02T15:00'],
   ['2026-03-02T23:45', { n: 4, unit: 'workingHours' }, '2026-03-03T12:00'],
   ['2026-03-06T17:30', { n: 1, unit: 'workingHours' }, '2026-03-09T08:30'],
-  // Saturday the 14th is worked for Spring Festival, which lasts until the 23rd.
+  // Saturday the 14th is a make-up working day for Spring Festival, which lasts until the 23rd.
   ['2026-02-14T17:00', { n: 4, unit: 'workingHours' }, '2026-02-24T11:00'],
   ['2026-02-16T23:00', { n: 2, unit: 'hours' }, '2026-02-17T01:00'],
-])('from %s, %o end at %s', (since, time, end) => {
+])('starting at %s, a limit of %o ends at %s', (since, time, end) => {
   expect(momentAfter(`${since}+08:00`, time, '530602')).toEqual(new Date(`${end}+08:00`))
 })
 
-test('words say more than history, and nothing is proposed of nothing', () => {
+test('keywords outweigh history, and the fallback category is suggested when neither matches', () => {
   expect(propose('工地门口倒了建筑垃圾').category).toBe('E0103')
   expect(propose('路灯坏了', { E0102: 50 }).category).toBe('C0102')
   const { category, confidence } = propose('', { E0102: 9 })
@@ -34,7 +34,7 @@ test('words say more than history, and nothing is proposed of nothing', () => {
   expect([isEmergency('垃圾房着火了'), isEmergency('火塘广场有垃圾')]).toEqual([true, false])
 })
 
-test('the narrowest rule wins, and none sends down what is on the negative list', () => {
+test('the most specific route wins, and categories on the negative list never go to a village', () => {
   const book: Book = { ...usualBook, routes: [...usualBook.routes, { area: '532301102000', category: '', ownership: '', unit: 'VILLAGE' }] }
   const unitOf = (area: string, category: string, ownership = 'PUBLIC') => route(book, { area, category, ownership })
   expect(unitOf('532301101001', 'E0102')).toBe('URBAN')
@@ -43,18 +43,18 @@ test('the narrowest rule wins, and none sends down what is on the negative list'
   expect(unitOf('532301102006', 'E0101')).toBe('URBAN')
 })
 
-test('public words hold no number of a person, plate, house or insult', () => {
+test('public text has phone numbers, number plates, house numbers and insults masked', () => {
   expect(forPublic('3栋2单元的王八蛋，云E·12345，电话138 0000 1234')).toBe('***的***，***，电话***')
   expect(forPublic('2026-03-02起堆了3吨')).toBe('2026-03-02起堆了3吨')
 })
 
-test('an accusation is known in ordinary words, and rotting rubbish is none', () => {
+test('detects accusations in everyday language, but not in a report about rotting rubbish', () => {
   const accusing = ['社区书记收了我家两千块钱才给办低保', '村主任把扶贫款拿去自己用了', '派出所民警不作为', '有人貪污']
   expect([...accusing, '剩菜腐败发臭', '消防栓被挪用浇花', '跟村主任说过路灯不亮'].filter(mayBeAboutPerson)).toEqual(accusing)
   expect(['村支书贪了扶贫款', '井盖没了，跟物业主任说了也不作为'].map(isAboutPerson)).toEqual([true, false])
 })
 
-test('offices read the number of a thing, never that of a person', () => {
+test('text for offices keeps asset numbers and coordinates but masks personal numbers', () => {
   for (const thing of ['灯杆 0102-0345', '部件 5323010101000123', '25.0561234,101.5167312']) expect(withoutNumbers(thing)).toBe(thing)
   const own = [
     '139.8765.0001',

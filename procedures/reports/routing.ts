@@ -1,30 +1,33 @@
-/** 派单规则: area × category × ownership → unit, and how long it may take, as a county has laid it down. */
+/** A county's routing rules (派单规则): they map area, category and ownership to a handling unit, and set time limits. */
 import { type Category, categoryOf, type Unit } from './catalogue.ts'
 
-/** What is left empty fits everything. */
+/** A routing rule. An empty field matches everything. */
 export interface Route {
-  /** Twelve digits of a township or village. */
+  /** The 12-digit code of a township or village. */
   area: string
-  /** A code, or the three characters of a group. */
+  /** A category code, or a three-character group code. */
   category: string
   ownership: string
   unit: Unit
 }
 
 export interface Term extends Pick<Category, 'code' | 'time' | 'timeIn' | 'opens' | 'closes'> {
-  /** Nothing new is reported under it; what is open goes on with the time it was given. */
+  /** The category is disabled for new reports. Open reports keep their time limits. */
   ended: boolean
 }
 
 export interface Book {
   routes: Route[]
-  /** Where the county differs from the catalogue. */
+  /** The county's overrides of the catalogue's defaults. */
   terms: Term[]
-  /** 负面清单: categories that are not sent down to a village or community. Source: 北京市接诉即办工作条例 17. */
+  /** Negative list (负面清单): categories that must not be assigned to a village or community. Source: 北京市接诉即办工作条例 17. */
   barred: string[]
 }
 
-/** Holds until a county publishes its own. Communities neither enforce the law nor make dangers safe. */
+/**
+ * Applies until a county publishes its own rules. The negative list covers law enforcement and safety hazards, which communities do not
+ * handle.
+ */
 export const usualBook: Book = {
   routes: [
     { area: '', category: 'E01', ownership: 'ESTATE', unit: 'HOUSING' },
@@ -41,12 +44,11 @@ export const usualBook: Book = {
 
 export const isBarred = ({ barred }: Book, category: string, unit: Unit): boolean => unit === 'VILLAGE' && barred.includes(category)
 
-/** A township's code without the zeros of its villages. */
+/** Removes the trailing groups of zeros from an area code, so that it is a prefix of its sub-areas' codes. */
 const stemOf = (area: string): string => area.replace(/(000){1,2}$/, '')
 
 /**
- * Who is proposed. Of the rules that fit, the one with the smaller area wins, then the narrower category, then the one that names an ownership, then the
- * first.
+ * Suggests the handling unit. Matching rules are ranked by smaller area, then narrower category, then having an ownership, then list order.
  */
 export function route(book: Book, { area, category, ownership }: Omit<Route, 'unit'>): Unit {
   const weight = (rule: Route) => stemOf(rule.area).length * 100 + rule.category.length * 2 + Math.sign(rule.ownership.length)
@@ -60,7 +62,7 @@ export function route(book: Book, { area, category, ownership }: Omit<Route, 'un
   return fitting.toSorted((a, b) => weight(b) - weight(a))[0]?.unit ?? categoryOf(category).unit
 }
 
-/** Time and conditions of a category in this county. */
+/** Returns a category's time limit and conditions in this county. */
 export function termOf({ terms }: Pick<Book, 'terms'>, category: string): Term {
   const { code, time, timeIn, opens, closes } = categoryOf(category)
   return terms.find((term) => term.code === code) ?? { code, time, timeIn, opens, closes, ended: false }

@@ -1,10 +1,10 @@
-/** How anything of the catalogue is applied for and received, one item or several together: the form, and what may happen before it is accepted. */
+/** The application form and the intake stage, shared by service items and life events. */
 import type { LocalizedText } from '#rules'
 import { type Field, type Form, say, type State, type Step } from '../engine/procedure.ts'
 import { questions as usual } from './catalogue/questions.ts'
 import { deliveries, type Item, type Paper } from './item.ts'
 
-/** 《社会救助暂行办法》第十一条. Titles of laws are not translated. */
+/** Formats a legal basis as a citation: 《社会救助暂行办法》第十一条. Titles of laws are not translated. */
 export function cited(basis: string): LocalizedText {
   const title = basis.replace(/^(.+?)( (第.+))?$/, '《$1》$3')
   return say(title, title)
@@ -37,8 +37,9 @@ const who: Form = {
 }
 
 /**
- * Where a death is certified, a child that had no identity number yet is named with its birthday instead. Whatever else follows a death needs the number.
- * @param items what the form applies for: several in one thing in life
+ * Adapts a death certificate application so that an infant without an identity number can be identified by name and birth date. All other
+ * services after a death need the number.
+ * @param items the items that the form applies for; a life event has several
  */
 export function orInfant(questions: Form, items: readonly Item[]): Form {
   const { deceased } = questions
@@ -62,7 +63,7 @@ export function orInfant(questions: Form, items: readonly Item[]): Form {
         },
       }),
     },
-    // Unlike `!`, this holds where nothing was answered.
+    // Unlike `!answers.infant`, the ternary is true when the field is unanswered.
     deceased: { ...deceased, when: `(${deceased.when ?? 'true'}) && (answers.infant ? false : true)` },
     childName: { ...usual.childName, when: 'answers.infant' },
     childBorn: { ...usual.childBorn, when: 'answers.infant' },
@@ -73,12 +74,15 @@ export function orInfant(questions: Form, items: readonly Item[]): Form {
 interface Asked {
   questions: Form
   situations: Item['situations']
-  /** Those that are to be brought. */
+  /** The documents that the applicant must provide. */
   papers: readonly Paper[]
   deliveries: Item['deliveries']
 }
 
-/** Only what applies is asked: no scans without papers, no way of delivery where there is one. */
+/**
+ * Builds the application form. Omits fields that do not apply, such as scans if no documents are needed, or the delivery method if there is
+ * only one.
+ */
 export function applicationForm({ questions, situations = {}, papers, deliveries: ways }: Asked): Form {
   const originals = papers.filter(({ original }) => original)
   const names = (language: 'zh' | 'en') => {
@@ -153,7 +157,7 @@ export function applicationForm({ questions, situations = {}, papers, deliveries
   return Object.fromEntries(Object.entries(fields).flatMap(([key, field]) => (field === false ? [] : [[key, field]])))
 }
 
-/** 容缺: the promise to bring these later, and the day by which. */
+/** Builds the fields for 容缺: the documents that the applicant promises to provide later, and their deadline. */
 export const promiseToBring = (papers: readonly Paper[]): Form => ({
   lacking: {
     words: say('哪些材料先不交，承诺按期补交？', 'Which papers do you promise to bring later?'),
@@ -170,7 +174,7 @@ export const reasonForm: Form = {
   reason: { words: say('理由，申请人会看到', 'The reason, shown to the applicant'), short: say('理由', 'Reason'), type: 'text' },
 }
 
-/** Forms, states and steps of the time before anything is judged. Source: 行政许可法 32. */
+/** The forms, states and steps of the intake stage, before the application is examined. Source: 行政许可法 32. */
 export const reception = {
   forms: {
     missing: {
@@ -202,7 +206,10 @@ export const reception = {
     },
     WITHDRAWN: { words: say('已撤回', 'Withdrawn'), end: 'withdrawn' },
   } satisfies Record<string, State>,
-  /** @param undecided states in which it can still be withdrawn or ended @param offices the sides that handle it */
+  /**
+   * @param undecided the states in which the case can still be withdrawn or terminated
+   * @param offices the sides that handle the case
+   */
   steps: (undecided: readonly string[], offices: readonly string[]): Record<string, Step> => ({
     return: {
       words: say('告知补正', 'Ask for what is missing'),

@@ -74,7 +74,7 @@ export const badReview = procedure({
     NEW: { words: { zh: '待回访核实', en: 'To be looked into' }, within: 'RATE-TIMES.verify' },
     FIXING: { words: { zh: '整改中', en: 'Being put right' }, within: 'RATE-TIMES.fix' },
     APPEALED: { words: { zh: '单位已申诉，待复核', en: 'The office has appealed' }, within: 'RATE-TIMES.decide' },
-    // A state of its own with a shorter time: an appeal must not buy the whole time again.
+    // A separate state with a shorter limit, so that an appeal does not restart the full time limit.
     DISMISSED: { words: { zh: '申诉不成立，整改中', en: 'Appeal dismissed, being put right' }, within: 'RATE-TIMES.answer' },
     ANSWERED: { words: { zh: '已整改答复', en: 'Put right and answered' }, end: 'done' },
     EXCLUDED: { words: { zh: '经复核不计入满意率', en: 'Left out of the numbers on appeal' }, end: 'refused' },

@@ -1,4 +1,7 @@
-/** 残疾人两项补贴: applied for in the township, looked into at home, judged by two departments together, decided by one and paid by another. */
+/**
+ * Disability allowances (残疾人两项补贴). The township accepts the application and visits the home. Civil affairs and the disability
+ * federation review it jointly, the head of civil affairs decides, and the finance office pays.
+ */
 import { procedure } from '../engine/procedure.ts'
 
 export const disabilitySubsidy = procedure({

@@ -1,6 +1,6 @@
 /**
- * The catalogue as every process holds it in memory: the items that come with the platform, and the later versions that a province has published. Nothing is
- * made before it is asked for, so 4,760 items cost a start nothing.
+ * Each process's in-memory cache of the service catalogue: the built-in items and the later versions that the province has published. It is
+ * built lazily, so the 4,760 items do not slow down startup.
  */
 import { dayOf } from '#rules'
 import type { CompiledCondition } from '../engine/compiledCondition.ts'
@@ -33,13 +33,13 @@ const shippedItems = (): ReadonlyMap<string, Item> =>
 
 let later = new Map<string, Item[]>()
 const made = new Map<string, Procedure<CompiledCondition>>()
-/** Of the few days that were asked for last. */
+/** Item lists for the few most recently requested dates. */
 const onDays = new Map<string, readonly Item[]>()
 const mostDays = 4
 
 /**
- * Takes the place of all that were held before.
- * @param versions every one that was published
+ * Replaces all cached published versions.
+ * @param versions all published versions
  * @param province the first two digits of the served area's code
  */
 export function holdItems(versions: readonly Item[], province = yunnan): void {
@@ -53,20 +53,23 @@ export function holdItems(versions: readonly Item[], province = yunnan): void {
   onDays.clear()
 }
 
-/** Adds versions to those that are held. */
+/** Adds published versions to the cache. */
 export function addHeldItems(versions: readonly Item[]): void {
   const all = new Map([...[...later.values()].flat(), ...versions].map((item) => [`${item.code} ${item.version}`, item]))
   holdItems([...all.values()], heldProvince)
 }
 
-/** The first one first; empty for a code that no item has. */
+/** Returns an item's versions, oldest first. Empty for an unknown code. */
 export const versionsOf = (itemCode: string): Item[] => [...[shippedItems().get(itemCode) ?? []].flat(), ...(later.get(itemCode) ?? [])]
 
-/** A version by its number; without one, that which holds on the day. */
+/** Picks a version by number, or else the version in effect on the day. */
 const chosen = <One extends Pick<Item, 'version' | 'from'>>(versions: readonly One[], version?: number, day = dayOf(new Date())) =>
   versions.findLast((one) => (version === undefined ? one.from <= day : one.version === version))
 
-/** Each item as it reads on a day (YYYY-MM-DD), also those that are not in use; the written ones first. The same array until the catalogue changes. */
+/**
+ * Returns the version of each item in effect on a day (YYYY-MM-DD), including suspended and cancelled items. Built-in items come first. The
+ * array is cached until the catalogue changes.
+ */
 export function itemsOn(day: string): readonly Item[] {
   const known = onDays.get(day)
   if (known !== undefined) return known
@@ -76,13 +79,20 @@ export function itemsOn(day: string): readonly Item[] {
   return items
 }
 
-/** @param procedureCode `service.…` @param version today's unless told */
+/**
+ * Finds a service item.
+ * @param procedureCode `service.…`
+ * @param version defaults to the version in effect today
+ */
 export const findItem = (procedureCode: string, version?: number): Item | undefined =>
   procedureCode.startsWith('service.') ? chosen(versionsOf(procedureCode.slice('service.'.length)), version) : undefined
 
 export const isPartOfLife = (itemCode: string): boolean => lives.some(({ items }) => items.includes(itemCode))
 
-/** Versions of its items begin tomorrow at the earliest, so the number of one under which cases run never changes. */
+/**
+ * Derives one life event version per start date of its items' versions. New item versions start tomorrow at the earliest, so the version
+ * numbers used by existing cases never change.
+ */
 function versionsOfLife({ items, ...life }: (typeof lives)[number]): Life[] {
   const days = [...new Set(items.flatMap((code) => versionsOf(code).map(({ from }) => from)))].toSorted()
   return days.map((from, n) => {
@@ -91,13 +101,17 @@ function versionsOfLife({ items, ...life }: (typeof lives)[number]): Life[] {
   })
 }
 
-/** @param code `life.…` @param version today's unless told */
+/**
+ * Finds a life event.
+ * @param code `life.…`
+ * @param version defaults to the version in effect today
+ */
 export const findLife = (code: string, version?: number): Life | undefined =>
   chosen(lives.filter((life) => life.code === code).flatMap(versionsOfLife), version)
 
 export const livesOn = (day: string): Life[] => lives.flatMap((life) => chosen(versionsOfLife(life), undefined, day) ?? [])
 
-/** The procedure of an item, of its past cases, or of one thing in life. */
+/** Finds the compiled procedure for a service item, an item's past cases, or a life event. */
 export function findHeld(code: string, version?: number): Procedure<CompiledCondition> | undefined {
   const isPast = code.startsWith(pastCodeOf(''))
   const found = findItem(isPast ? code.replace(pastCodeOf(''), 'service.') : code, version) ?? findLife(code, version)
@@ -109,7 +123,7 @@ export function findHeld(code: string, version?: number): Procedure<CompiledCond
   return procedure
 }
 
-/** What stands for all items, all things in life and all past cases, where rights are given and cases are counted. No case runs under these. */
+/** Placeholder procedures that represent all items, all life events and all past cases in permissions and statistics. No case uses them. */
 export const kinds: readonly Procedure[] = [
   ...writtenItems
     .filter(({ promised }) => promised !== undefined)

@@ -1,4 +1,7 @@
-/** 上门办理: whoever cannot come, or a relative for them, asks the agent of the village to call. No mandate and no identity number is needed for that. */
+/**
+ * Home visit (上门办理). A resident who cannot travel, or a relative, asks the village agent to visit. It needs no mandate or identity
+ * number.
+ */
 import { procedure, say } from '../engine/procedure.ts'
 import { reasonForm } from './application.ts'
 

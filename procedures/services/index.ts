@@ -1,4 +1,7 @@
-/** The door to service items for everybody, phones too: their words, and what follows from one. The items themselves are behind `#procedures/definitions`. */
+/**
+ * Entry point for the types, labels and functions of service items. The phone app can import it. The items themselves are in
+ * `#procedures/definitions`.
+ */
 export { categories } from './catalogue/categories.ts'
 export { deliveries, holderOf, type Item, itemLevels, itemStatuses, itemTypes, type Paper, procedureCodeOf, specialLinks } from './item.ts'
 export { daysOf, type Life, papersOf, type Part } from './life.ts'

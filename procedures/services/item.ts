@@ -19,7 +19,7 @@ export const itemTypes = vocabulary({
   PUBLIC_SERVICE: { zh: '公共服务', en: 'Public service' },
 })
 
-/** 行使层级: who decides. A village decides public services alone. */
+/** The level that decides (行使层级). A village may decide only public services. */
 export const itemLevels = vocabulary({
   VILLAGE: { zh: '村级', en: 'Village' },
   TOWNSHIP: { zh: '乡镇级', en: 'Township' },
@@ -34,7 +34,7 @@ export const itemStatuses = vocabulary({
   CANCELLED: { zh: '取消', en: 'Cancelled' },
 })
 
-/** 特殊环节: their time is not counted. Source: 行政许可法 45. */
+/** Special stages (特殊环节), which do not count towards the time limit. Source: 行政许可法 45. */
 export const specialLinks = vocabulary({
   HEARING: { zh: '听证', en: 'Hearing' },
   EXPERTS: { zh: '专家评审', en: 'Review by experts' },
@@ -46,7 +46,7 @@ export const specialLinks = vocabulary({
   TENDER: { zh: '招标拍卖', en: 'Tender or auction' },
 })
 
-/** 送达方式. */
+/** Delivery methods (送达方式). */
 export const deliveries = vocabulary({
   ELECTRONIC: { zh: '电子送达', en: 'Electronically' },
   STATION: { zh: '村服务站代取', en: 'At the village station' },
@@ -71,7 +71,7 @@ const holders: Partial<Record<Matter, LocalizedText>> = {
   MARKET: { zh: '市场监管部门', en: 'The market office' },
 }
 
-/** Who holds a paper, as a guide calls them. */
+/** Returns the name that the service guide uses for the department that has a document. */
 export const holderOf = (matter: Matter): LocalizedText => holders[matter] ?? { zh: '主管部门', en: 'The department' }
 
 export interface Limit {
@@ -79,78 +79,85 @@ export interface Limit {
   unit: 'workingDays' | 'days'
 }
 
-/** A material 申请材料. Papers of the same key are the same paper in every item. */
+/** A required document (申请材料). A key identifies the same document in all items. */
 export interface Paper {
   key: string
   name: LocalizedText
-  /** The law that asks for it, as in `Item.basis`. */
+  /** The law that requires it, in the format of `Item.basis`. */
   basis: string
-  /** Who holds it already: it is not asked for, and the guide says why. Source: 国务院令716号 7. */
+  /** The department that already has it. The applicant is not asked for it, and the guide explains why. Source: 国务院令716号 7. */
   heldBy?: Matter
-  /** It is needed only in this situation. */
+  /** The document is required only in the situation with this key. */
   when?: string
-  /** 容缺: it may be brought after the case was accepted. */
+  /** 容缺: the applicant may provide it after acceptance. */
   later?: true
-  /** The original must be seen; else a photo or copy does. */
+  /** The original is required. Otherwise a photo or copy is enough. */
   original?: true
 }
 
-/** What the form asks beside who it is for. Questions of the same key are the same question in every item: one thing in life asks them once. */
+/** An item's own form field. A key identifies the same question in all items, so a life event asks it only once. */
 export type Question = Pick<Field, 'words' | 'short' | 'options' | 'optional' | 'between' | 'fractions' | 'lies' | 'telephone'> & {
   type: 'text' | 'number' | 'money' | 'day' | 'yes/no' | 'one of' | 'some of' | 'account' | 'person'
   why: LocalizedText
 }
 
 export interface Item {
-  /** Small letters, digits and hyphens; it never changes. */
+  /** Lower-case letters, digits and hyphens. It never changes. */
   code: string
   /** A version never changes, and a case keeps the one it was opened under. */
   version: number
-  /** The first day of this version, YYYY-MM-DD. */
+  /** The day this version takes effect, YYYY-MM-DD. */
   from: string
   status: (typeof itemStatuses)[number]
-  /** 基本编码, as the province gives it; nothing is computed from it. */
+  /** The province's basic code (基本编码). The platform does not interpret it. */
   basicCode?: string
   name: LocalizedText
-  /** For whom it is and what they get, in a sentence or two. */
+  /** A description in one or two sentences: who can apply and what they get. */
   about: LocalizedText
   type: (typeof itemTypes)[number]
   /** A key of `categories` (catalogue/categories.ts). */
   category: string
-  /** The department that answers for this matter at this level decides. */
+  /** `matter` and `level` together select the department that decides. */
   matter: Matter
   level: (typeof itemLevels)[number]
-  /** 设定和实施依据: titles without 《》, the first sets the item up. An article follows after a blank: `社会救助暂行办法 第十一条`. */
+  /**
+   * Legal basis (设定和实施依据): titles without 《》. The first law establishes the item. An article follows after a space:
+   * `社会救助暂行办法 第十一条`.
+   */
   basis: readonly string[]
-  /** 受理条件, each with the law that lays it down, as in `basis`. */
+  /** Eligibility conditions (受理条件), each with its law in the format of `basis`. */
   conditions: readonly { says: LocalizedText; basis: string }[]
-  /** 情形: at most five, on which papers depend; each a statement that is true of somebody or not. */
+  /** Situations (情形): up to five yes/no statements about the applicant that decide which documents are required. */
   situations?: Readonly<Record<string, LocalizedText>>
   papers: readonly Paper[]
   questions?: Readonly<Record<string, Question>>
-  /** 法定时限, from the acceptance. */
+  /** Statutory time limit (法定时限), counted from acceptance. */
   statutory: Limit
-  /** 承诺时限, never longer; absent: 即办件, decided on the spot. */
+  /** Promised time limit (承诺时限), never longer than the statutory one. Absent for an instant item (即办件). */
   promised?: Limit
   links?: readonly (typeof specialLinks)[number][]
-  /** 告知承诺: whoever promises that the conditions are met is granted it at once, and checked afterwards. */
+  /** 告知承诺: an applicant who declares that the conditions are met is approved immediately and checked afterwards. */
   byPromise?: true
-  /** Money is paid out: the decision says how much. */
+  /** The item pays money. The decision states the amount. */
   pays?: true
-  /** In 分. Without a law nothing is charged. Source: 行政许可法 58. */
-  /** `rates`: the wording of a fee that is not one fixed amount. It is shown in place of `fen`. */
+  /**
+   * The fee in 分. It needs a legal basis (行政许可法 58). `rates` describes a fee that is not a fixed amount, and is shown instead of
+   * `fen`.
+   */
   fee?: { fen: number; basis: string; rates?: string }
-  /** What is issued, a certificate that verifies; `key` is that of the paper as which other items ask for it. Absent: a notice of the decision. */
+  /**
+   * The verifiable certificate to issue. `key` is the document key by which other items require it. If absent, a decision notice is issued.
+   */
   result?: { key: string; name: LocalizedText; validMonths?: number }
   deliveries: readonly (typeof deliveries)[number][]
-  /** Journeys to the county town: those it took before there were stations, and those that are still needed. */
+  /** Trips to the county town needed before stations existed, and now. */
   trips: { before: number; now: number }
-  /** Made from another item to fill a demo; nobody may rely on it. */
+  /** A generated copy of another item, for the demo. It is not a real service. */
   example?: true
 }
 
-/** An item as it is written in the catalogue that comes with the platform: its first version. */
+/** A built-in item's definition, which becomes its first version. */
 export type Written = Omit<Item, 'version' | 'from' | 'status' | 'example'>
 
-/** `service.birth-registration`: the procedure of an item. */
+/** Returns an item's procedure code, such as `service.birth-registration`. */
 export const procedureCodeOf = (itemCode: string): string => `service.${itemCode}`

@@ -1,4 +1,4 @@
-/** What is different between two versions of an item, in sentences for whoever agrees to it and whoever looks it up later. */
+/** Describes the differences between two versions of an item, for the approver and the change history. */
 import type { LocalizedText } from '#rules'
 import type { Item } from './item.ts'
 import { type Element, entriesOf, factsOf, flag, inOneLine, nameOf, type Part, partNames, parts, saidOf } from './itemElements.ts'
@@ -38,13 +38,13 @@ function changesOfList(part: Part, before: Item, after: Item): LocalizedText[] {
   return [...gone, ...others, ...moved]
 }
 
-/** Empty exactly when both say the same; version and first day are no difference. */
+/** Returns one sentence per difference, or an empty list if the content is equal. Ignores the version number and start date. */
 export const differenceOf = (before: Item, after: Item): LocalizedText[] =>
   partNames.flatMap((part) =>
     part === 'item' ? parts.item.elements.flatMap((element) => changeOf(element, before, after)) : changesOfList(part, before, after),
   )
 
-/** All that a new item says, in the same way. */
+/** Describes the content of a new item, in the same format. */
 export const additionOf = (item: Item): LocalizedText[] => [
   ...factsOf(item, 'item', item).map(inOneLine),
   ...differenceOf({ ...item, conditions: [], situations: {}, papers: [], questions: {} }, item),

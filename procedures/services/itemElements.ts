@@ -1,6 +1,7 @@
 /**
- * The elements 要素 of an item in the words officials read. Each is a column of the workbook (itemSheet.ts), a sentence of a difference (itemDifference.ts)
- * and a line of the console's record, so a new element of `Item` is one line here. Source: GB/T 39554.2-2020.
+ * The elements (要素) of a service item, with their labels and formats. This table drives the workbook columns (itemSheet.ts), change
+ * descriptions (itemDifference.ts) and the console's detail view, so a new property of `Item` needs one line here. Source: GB/T
+ * 39554.2-2020.
  */
 import { matters } from '#contract/directory/agencies'
 import type { LocalizedText } from '#rules'
@@ -8,21 +9,21 @@ import { narrow } from '../engine/sheet.ts'
 import { categories } from './catalogue/categories.ts'
 import { deliveries, type Item, itemLevels, itemStatuses, itemTypes, type Limit, specialLinks } from './item.ts'
 
-/** How a value is said, and read back from what is said in Chinese. */
+/** Formats a value (`says`) and parses it from the Chinese text (`read`). */
 interface Kind {
   says: (value: never) => LocalizedText
-  /** Undefined where the text is no such value. */
+  /** Returns undefined for invalid text. */
   read: (text: string) => unknown
-  /** What may stand in the cell. */
+  /** Describes the allowed cell values. */
   may: LocalizedText
 }
 
 export interface Element {
-  /** Its path in the item, or in an entry of one of its lists: `fee.fen`. */
+  /** The property path in the item or list entry, such as `fee.fen`. */
   key: string
   head: LocalizedText
   kind: Kind
-  /** Its cell must be filled in: always, or when anything else of that part is (`fee`). */
+  /** True: the cell is required. A group name such as `fee`: it is required if another cell of that group is filled in. */
   needed?: true | string
 }
 
@@ -40,7 +41,7 @@ const text: Kind = {
   read: (said) => (said.length > mostCharacters ? undefined : said),
   may: { zh: `不超过${mostCharacters}个字`, en: `at most ${mostCharacters} characters` },
 }
-/** It has a second column, for the English. */
+/** Bilingual text, with a second column for English. */
 export const sentence: Kind = { ...text, says: (said: LocalizedText) => said }
 const key: Kind = {
   says: both,
@@ -57,7 +58,7 @@ const yuan: Kind = {
   },
   may: { zh: '多少元，最多两位小数', en: 'yuan, with two decimals at most' },
 }
-/** A cell that says 否 is an empty one (itemSheet.ts). */
+/** A cell containing 否 is treated as empty (itemSheet.ts). */
 export const flag: Kind = {
   says: () => ({ zh: '是', en: 'yes' }),
   read: (said) => said === '是' || undefined,
@@ -143,7 +144,7 @@ const element = (path: string, zh: string, en: string, kind: Kind, needed?: true
 export const codeElement = element('code', '事项代码', 'Code', key, true)
 export const versionElement = element('version', '版本（不要改）', 'Version', whole)
 
-/** The item itself, and its four lists; the first element of a list's entry tells it from the others. */
+/** The sections of an item: its own properties and its four lists. In a list, the first element identifies the entry. */
 export const parts = {
   item: {
     name: { zh: '事项', en: 'Item' },
@@ -215,27 +216,27 @@ export const parts = {
 export type Part = keyof typeof parts
 export const partNames = Object.keys(parts) as [Part, ...Part[]]
 
-/** The entries of a part of an item; the item is its own only entry. */
+/** Returns the entries of a section. The only entry of the `item` section is the item itself. */
 export function entriesOf(item: Item, part: Part): readonly object[] {
   if (part === 'situations') return Object.entries(item.situations ?? {}).map(([code, says]) => ({ key: code, says }))
   if (part === 'questions') return Object.entries(item.questions ?? {}).map(([code, question]) => ({ key: code, ...question }))
   return part === 'item' ? [item] : item[part]
 }
 
-/** What an entry says under an element; undefined where it says nothing. */
+/** Formats one element of an entry. Returns undefined if it is empty. */
 export function saidOf(entry: object, { key: path, kind }: Element): LocalizedText | undefined {
   const value = path.split('.').reduce<unknown>((at, name) => (at as Record<string, unknown> | undefined)?.[name], entry)
   const said = value === undefined ? undefined : kind.says(value as never)
   return said?.zh === '' ? undefined : said
 }
 
-/** What an entry of a list is called. */
+/** Returns the display name of a list entry. */
 export const nameOf = (entry: object, part: Part): LocalizedText =>
   parts[part].elements.flatMap((one) => (one.kind === sentence ? (saidOf(entry, one) ?? []) : []))[0] ?? both('')
 
 export const inOneLine = ({ zh, en }: LocalizedText): LocalizedText => ({ zh: zh.replaceAll('\n', '；'), en: en.replaceAll('\n', '; ') })
 
-/** What an entry of a list of this item says beside its name and code, a phrase each. */
+/** Describes an entry's elements other than its name and code, one phrase each. */
 export const factsOf = (entry: object, part: Part, { situations = {} }: Item): LocalizedText[] =>
   parts[part].elements.flatMap((one) => {
     const said = one.kind === sentence || one.key === 'key' ? undefined : saidOf(entry, one)

@@ -7,22 +7,25 @@ import { lives } from './life.ts'
 
 export interface ItemFinding {
   field: keyof Item
-  /** In a list: which entry, by its place or key, and which of its elements: `2.basis`. */
+  /** For a list: the entry's index or key, and its element, such as `2.basis`. */
   at?: string
   says: LocalizedText
 }
 
-/** Keys of the engine's own forms (application.ts, service.ts). */
+/** Field keys reserved for the standard forms (application.ts, service.ts). */
 const reserved = new Set(
   'applicant by proxy unproven official situations scans delivery address originals mandated lacking supplyBy promise life parts what reason where amount fits view doubt receiver tracking link until found supplied'.split(
     ' ',
   ),
 )
-/** Whether the name of a paper is a catch-all, such as 其他相关材料. */
+/** Checks whether a document name is a catch-all, such as 其他相关材料. */
 export const isCatchAll = (name: string): boolean => /其他.{0,8}(材料|证明|文件|资料)|(相关|有关)材料$|等材料$/.test(name)
 const mostSituations = 5
 
-/** @param held keys and names of papers that some department is known to hold, from the rest of the catalogue */
+/**
+ * Validates a service item.
+ * @param held keys and names of documents that a department already has, according to the rest of the catalogue
+ */
 export function lintItem(item: Item, held: ReadonlySet<string> = new Set()): ItemFinding[] {
   const found: ItemFinding[] = []
   const unless = (holds: boolean, field: keyof Item, zh: string, en: string, at?: string) =>
@@ -149,7 +152,10 @@ export function lintItem(item: Item, held: ReadonlySet<string> = new Set()): Ite
   return found
 }
 
-/** One thing in life asks a question once for all its items, so each of them must take the same answers. @param others the other items, as they will read */
+/**
+ * Checks that items of the same life event accept the same answers to a shared question, because it is asked only once.
+ * @param others the other items, with pending changes applied
+ */
 export function lintTogether({ code, questions = {} }: Item, others: readonly Item[]): ItemFinding[] {
   const beside = others.filter(
     (other) => other.code !== code && lives.some(({ items }) => items.includes(code) && items.includes(other.code)),
@@ -167,7 +173,7 @@ export function lintTogether({ code, questions = {} }: Item, others: readonly It
   })
 }
 
-/** Keys and names of the papers that these items never ask for, since a department holds them. */
+/** Returns the keys and names of documents that no item requests from the applicant, because a department already has them. */
 export function heldAmong(items: readonly Item[]): Set<string> {
   const papers = items.flatMap((item) => item.papers)
   const asked = new Set(papers.flatMap(({ key, heldBy }) => (heldBy === undefined ? [key] : [])))

@@ -1,4 +1,4 @@
-/** Items go out to a workbook and come back the same; what an official changes there is said in sentences, and what cannot be read by row and column. */
+/** Workbook export and import of service items, with change descriptions and error locations. */
 import { expect, test } from 'vitest'
 import { itemsOn } from './held.ts'
 import type { Item } from './item.ts'
@@ -9,7 +9,7 @@ import { byItem, columnsOf, itemIn, placeOf, rowsIn, rowsOf } from './itemSheet.
 const first = { version: 1, from: '2026-01-01', status: 'IN_USE' } as const
 const why = { zh: '算补贴', en: 'For the subsidy' }
 
-/** It has every element, which no real one does. */
+/** An artificial item that uses nearly every element. */
 const whole: Item = {
   ...first,
   code: 'cattle',
@@ -54,7 +54,7 @@ function bookOf(items: readonly Item[]) {
   })
 }
 
-/** The workbook of `whole`, with these cells typed over: sheet, row as Excel numbers it, head, what is typed. */
+/** Exports `whole`, edits cells and reads the rows back. Each edit is: sheet, Excel row number, column header, new value. */
 function typed(...changes: [string, number, string, string | number | null][]) {
   const book = bookOf([whole])
   for (const [name, line, head, cell] of changes) {
@@ -70,7 +70,7 @@ function differenceAfter(...changes: Parameters<typeof typed>) {
   return 'faults' in read ? read.faults : differenceOf(whole, { ...first, ...read.content }).map(({ zh }) => zh)
 }
 
-test('every item comes back as it went out', { timeout: 60_000 }, () => {
+test('every exported item is imported unchanged', { timeout: 60_000 }, () => {
   const items: Item[] = [whole, ...itemsOn(first.from)]
   expect(items.length).toBeGreaterThan(4760)
   const { rows, lacks } = rowsIn(bookOf(items))
@@ -78,7 +78,7 @@ test('every item comes back as it went out', { timeout: 60_000 }, () => {
   expect(byItem(rows).map(itemIn)).toEqual(items.map(({ version, from: _from, ...content }) => ({ version, content })))
 })
 
-test('what was changed is said in sentences, and another way to write the same is no change', () => {
+test('describes each change, and ignores a different notation of the same value', () => {
   expect(differenceAfter(['事项', 2, '法定时限', '３０ 天'], ['事项', 2, '收费（元）', 19.9], ['申请材料', 2, '要看原件', '否'])).toEqual(
     [],
   )
@@ -103,7 +103,7 @@ test('what was changed is said in sentences, and another way to write the same i
   expect(differenceOf(whole, { ...whole, papers: whole.papers.toReversed() })).toMatchObject([{ zh: '申请材料的顺序变了' }])
 })
 
-test('what cannot be read is named by sheet, row and column', () => {
+test('reports invalid cells by sheet, row and column', () => {
   expect(
     differenceAfter(
       ['事项', 2, '法定时限', '尽快'],
@@ -125,7 +125,7 @@ test('what cannot be read is named by sheet, row and column', () => {
   ])
 })
 
-test('a sheet or column that is gone takes nothing away; rows of an item that is gone are left out', () => {
+test('reports missing sheets and columns, and skips the list rows of a deleted item', () => {
   const book = bookOf([whole, { ...whole, code: 'goats' }])
   book[0]?.data.splice(1, 1)
   expect(byItem(rowsIn(book).rows).map(([row]) => row?.cells['code'])).toEqual(['goats'])

@@ -1,6 +1,6 @@
 /**
- * Items as a workbook of Excel, the same on the way out and in: a sheet with a row for each item, and one for each of its lists, whose rows name their item
- * by its code. English stands in the last columns; where it is left empty, the Chinese stands for it.
+ * Excel export and import of service items, in one shared format. The first sheet has a row per item. Each list has its own sheet, whose
+ * rows refer to an item by code. English text is in the last columns and defaults to the Chinese text.
  */
 import type { LocalizedText } from '#rules'
 import { type Cell, plainHead, textIn } from '../engine/sheet.ts'
@@ -18,15 +18,15 @@ import {
   versionElement,
 } from './itemElements.ts'
 
-/** A row of one of the sheets. `cells` are by the keys of their columns; empty ones are left out. */
+/** A row of any sheet. `cells` is indexed by column key and omits empty cells. */
 export interface ItemRow {
   part: Part
-  /** As Excel numbers it. */
+  /** The row number shown in Excel. */
   line: number
   cells: Record<string, string>
 }
 
-/** What is wrong, and where; `column` is its head, empty where it is the whole row. */
+/** A validation error and its location. `column` is the header, or empty if the error concerns the entire row. */
 export interface Fault {
   part: Part
   line: number
@@ -34,12 +34,12 @@ export interface Fault {
   says: LocalizedText
 }
 
-/** What an item says, without when and as which version. */
+/** An item without its version number and start date. */
 export type Content = Omit<Item, 'version' | 'from'>
 
 const elementsOf = (part: Part): readonly Element[] => [codeElement, ...parts[part].elements, ...(part === 'item' ? [versionElement] : [])]
 
-/** The columns of a sheet, in their order. `ofItem` is for whoever reads the sheet, and is not read back. */
+/** Returns a sheet's columns in order. `ofItem` shows the item's name to readers and is ignored on import. */
 export function columnsOf(part: Part): { key: string; head: string; isWide: boolean }[] {
   const all = elementsOf(part)
   const columns = [
@@ -49,7 +49,7 @@ export function columnsOf(part: Part): { key: string; head: string; isWide: bool
   return part === 'item' ? columns : columns.toSpliced(1, 0, { key: 'ofItem', head: '所属事项', isWide: true })
 }
 
-/** The rows of one item in one sheet, not yet numbered. */
+/** Returns an item's rows for one sheet, without row numbers. */
 export const rowsOfPart = (item: Item, part: Part): ItemRow[] =>
   entriesOf(item, part).map((entry) => {
     const cells: Record<string, string> = { code: item.code, ...(part !== 'item' && { ofItem: item.name.zh }) }
@@ -63,7 +63,7 @@ export const rowsOfPart = (item: Item, part: Part): ItemRow[] =>
 
 export const rowsOf = (item: Item): ItemRow[] => partNames.flatMap((part) => rowsOfPart(item, part))
 
-/** What may stand in the columns, a line each, for the sheet 说明. */
+/** Describes the allowed values, one line per column, for the help sheet 说明. */
 export const whatMayStand = (): string[] =>
   partNames.flatMap((part) =>
     parts[part].elements.flatMap(({ head, kind, needed }) =>
@@ -72,8 +72,8 @@ export const whatMayStand = (): string[] =>
   )
 
 /**
- * The rows of a workbook, below the heads of each sheet; other sheets and columns are left out.
- * @returns `lacks`: sheets and columns that are not there. Read as empty, they would take papers or fees away from every item.
+ * Reads the rows below each sheet's header row. Ignores unknown sheets and columns.
+ * @returns `lacks`: missing sheets and columns. Treating them as empty would remove documents or fees from every item.
  */
 export function rowsIn(book: readonly { sheet: string; data: readonly (readonly Cell[])[] }[]): { rows: ItemRow[]; lacks: string[] } {
   const lacks: string[] = []
@@ -97,13 +97,15 @@ export function rowsIn(book: readonly { sheet: string; data: readonly (readonly 
   return { rows, lacks }
 }
 
-/** The rows of each item. Rows of lists whose item is not in the first sheet are left out: whoever sends some items deletes the others there alone. */
+/**
+ * Groups rows by item. Skips list rows whose item is not in the first sheet, so that users can import a subset by deleting rows only there.
+ */
 export const byItem = (rows: readonly ItemRow[]): ItemRow[][] =>
   [...Map.groupBy(rows, ({ cells }) => cells['code'] ?? '')].flatMap(([code, own]) =>
     code === '' || own.some(({ part }) => part === 'item') ? [own] : [],
   )
 
-/** The rows of items in parts that one request can carry; no item is cut. */
+/** Splits rows into batches that each fit in one request. An item's rows stay together. */
 export function itemsInParts(items: readonly (readonly ItemRow[])[], mostItems: number, mostRows: number): ItemRow[][] {
   const all: { count: number; rows: ItemRow[] }[] = []
   for (const rows of items) {
@@ -143,8 +145,8 @@ function entryIn({ part, line, cells }: ItemRow, faults: Fault[]): Record<string
 }
 
 /**
- * The item that these rows, all of one code, say. It is what the type says, and nothing more is known of it: the lint comes next.
- * @returns `version`: that which was written out, where the sheet says it
+ * Parses the rows of one item. Checks only the structure, so lint the result afterwards.
+ * @returns `version`: the exported version, if the sheet has one
  */
 export function itemIn(rows: readonly ItemRow[]): { content: Content; version: number | undefined } | { faults: Fault[] } {
   const faults: Fault[] = []
@@ -179,7 +181,7 @@ export function itemIn(rows: readonly ItemRow[]): { content: Content; version: n
   return { content: content as unknown as Content, version: version as number | undefined }
 }
 
-/** Where in the rows of an item stands what the lint names: `promised`, `papers.2.basis`, `questions.income`. */
+/** Finds the cell for a lint path such as `promised`, `papers.2.basis` or `questions.income`. */
 export function placeOf(rows: readonly ItemRow[], field: string): Omit<Fault, 'says'> {
   const [first = '', which, ...rest] = field.split('.')
   const listed = rows.filter(({ part }) => part === first)
@@ -191,7 +193,10 @@ export function placeOf(rows: readonly ItemRow[], field: string): Omit<Fault, 's
   return { part, line, column: element?.head.zh ?? '' }
 }
 
-/** A fault with its place: “申请材料”表第3行“依据”：…. Sheets and heads are Chinese in both languages, as they are in the workbook. */
+/**
+ * Formats an error with its location: “申请材料”表第3行“依据”：…. Sheet names and headers stay Chinese in both languages, to match the
+ * workbook.
+ */
 export const faultInWords = ({ part, line, column, says }: Fault): LocalizedText => ({
   zh: `“${parts[part].name.zh}”表第${line}行${column && `“${column}”`}：${says.zh}`,
   en: `Sheet ${parts[part].name.zh}, row ${line}${column && `, ${column}`}: ${says.en}`,

@@ -1,13 +1,13 @@
-/** An item as one row of a 政务服务事项清单, and the way between such a row and the whole item. */
+/** Converts between a full service item and its one-row summary in a 政务服务事项清单. */
 import type { LocalizedText } from '#rules'
 import type { categories } from './catalogue/categories.ts'
 import type { Item, Limit, Matter, Paper } from './item.ts'
 
-/** As `ItemSummary` in contract/public-services/catalogue.ts, which procedures may not import. */
+/** Mirrors `ItemSummary` in contract/public-services/catalogue.ts, which this package may not import. */
 interface ItemSummary extends Record<'name' | 'status' | 'basicCode' | 'about' | 'type' | 'category' | 'level', string> {
   matter: Matter
   statutory: Limit
-  /** Null: decided on the spot. */
+  /** Null for an instant item. */
   promised: Limit | null
   conditions: string[]
   papers: string[]
@@ -19,10 +19,10 @@ interface ItemSummary extends Record<'name' | 'status' | 'basicCode' | 'about' |
 /** Fields that are undefined keep their value. */
 export type ItemChanges = { [Key in keyof ItemSummary]?: ItemSummary[Key] | undefined } & { name: string }
 
-/** The basis of an item whose list names none. */
+/** The default legal basis when the imported list gives none. */
 const localListBasis = '本级政务服务事项清单'
 
-/** The limit of a licence. Source: 行政许可法 42. */
+/** The general time limit for licences. Source: 行政许可法 42. */
 const usualLimit: Limit = { n: 20, unit: 'workingDays' }
 
 const categoriesByMatter: Partial<Record<Matter, (typeof categories)[number]>> = {
@@ -65,14 +65,17 @@ export const summaryOf = (item: Item): ItemSummary => ({
   basis: [...item.basis],
 })
 
-/** Text that has not changed keeps its English; new text stands for both languages. */
+/** Keeps the English translation of unchanged text. New text is used for both languages. */
 const toSentence = (zh: string, before?: LocalizedText): LocalizedText => (before?.zh === zh ? before : { zh, en: zh })
 
 const usualAbout = (name: string): string => `申请办理${name}。`
 
 const inDays = ({ n, unit }: Limit): number => (unit === 'days' ? n : (n * 7) / 5)
 
-/** The promised limit may not be longer than the statutory one. It follows a shorter statutory limit, but never extends a stored one. */
+/**
+ * Merges the time limits. The promised limit must not exceed the statutory one: an unchanged promised limit is shortened to fit, but a
+ * stored statutory limit is never extended.
+ */
 function mergeLimits(before: Item | undefined, changes: ItemChanges): { statutory: Limit; promised: Limit | null } {
   const statutory = changes.statutory ?? before?.statutory ?? usualLimit
   const kept = before === undefined ? statutory : (before.promised ?? null)
@@ -83,10 +86,10 @@ function mergeLimits(before: Item | undefined, changes: ItemChanges): { statutor
 }
 
 /**
- * The item after these changes, with the version and first day that it had. Questions, results and all else that a row cannot say are kept.
- * The result has not been checked: `lintItem` comes next.
+ * Applies a summary row to an item. Keeps the version, start date, questions, result and other data that a row cannot express. Validate the
+ * result with `lintItem`.
  * @param before undefined for a new item, which gets defaults
- * @param paperFor key and holder of a paper that the item did not have
+ * @param paperFor returns the key and holder of a newly added document
  */
 export function applyChanges(
   code: string,

@@ -1,6 +1,7 @@
 /**
- * One thing in life 一件事: items of several departments, asked for in one form and accepted once. Each item then is a case of its own, with its own department,
- * clock and result; one that needs the result of another begins when that is there. Source: 国办发〔2022〕32号.
+ * Life events (一件事): items from several departments, requested in one form and accepted once. Each item then becomes a separate case
+ * with its own department, deadline and result. An item that needs another's result starts when that result is issued. Source:
+ * 国办发〔2022〕32号.
  */
 import type { LocalizedText } from '#rules'
 import { type Form, type Procedure, say } from '../engine/procedure.ts'
@@ -14,14 +15,14 @@ export interface Part {
 }
 
 export interface Life {
-  /** `life.birth`. */
+  /** For example, `life.birth`. */
   code: string
-  /** A new one whenever one of its items has a new version. */
+  /** Increases whenever one of its items gets a new version. */
   version: number
   from: string
   name: LocalizedText
   about: LocalizedText
-  /** Those in use, each behind what it needs. */
+  /** The active items, in dependency order. */
   parts: readonly Part[]
 }
 
@@ -55,14 +56,20 @@ export const lives: readonly (Pick<Life, 'code' | 'name' | 'about'> & { items: r
   },
 ]
 
-/** @param items in the order in which they can be done */
+/**
+ * Finds each item's dependencies among the earlier items.
+ * @param items in dependency order
+ */
 export const partsOf = (items: readonly Item[]): Part[] =>
   items.map((item, n) => ({
     item,
     after: items.slice(0, n).flatMap(({ code, result }) => (item.papers.some(({ key }) => key === result?.key) ? [code] : [])),
   }))
 
-/** The papers of these items, each once, and asked for in a situation only if every item says so. `issuedBy`: the item among them whose result it is. */
+/**
+ * Merges the items' required documents. A document is conditional only if it is conditional in every item that requests it. `issuedBy`
+ * names the item in the list that issues it.
+ */
 export function papersOf(items: readonly Item[]): (Paper & { issuedBy?: LocalizedText })[] {
   const all = items.flatMap(({ papers }) => papers)
   return all.flatMap((paper) => {
@@ -74,14 +81,14 @@ export function papersOf(items: readonly Item[]): (Paper & { issuedBy?: Localize
   })
 }
 
-/** Working days until the last is done, by the promised or the statutory limits. */
+/** Calculates the working days until the last item is done, using the promised or statutory limits. */
 export function daysOf(parts: readonly Part[], limit: 'promised' | 'statutory'): number {
   const done = new Map<string, number>()
   for (const { item, after } of parts) done.set(item.code, Math.max(0, ...after.map((code) => done.get(code) ?? 0)) + (item[limit]?.n ?? 1))
   return Math.max(1, ...done.values())
 }
 
-/** Each question once, and only of those who chose an item that asks it. */
+/** Merges the items' questions. Each appears once, and only if the applicant selected an item that asks it. */
 function questionsOf(items: readonly Item[]): Form {
   const all = items.flatMap(({ code, questions = {} }) => Object.entries(questions).map(([key, question]) => ({ code, key, question })))
   return Object.fromEntries(
@@ -93,6 +100,7 @@ function questionsOf(items: readonly Item[]): Form {
   )
 }
 
+/** Builds the procedure for a life event's parent case. */
 export function procedureOfLife({ code, version, name, about, parts }: Life): Procedure {
   const items = parts.map(({ item }) => item)
   const form = applicationForm({

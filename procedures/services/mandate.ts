@@ -1,4 +1,7 @@
-/** 帮办代办委托: somebody lets the village station apply for them, in some matters and until a day. What the agent does stands in its time line, which they read. */
+/**
+ * Mandate (帮办代办委托): a resident authorises the village station to apply on their behalf, for selected matters and until a date. The
+ * resident can see all the agent's actions in the case timeline.
+ */
 import { matters } from '#contract/directory/agencies'
 import { procedure, say } from '../engine/procedure.ts'
 import { reasonForm } from './application.ts'

@@ -1,10 +1,16 @@
-/** 更正笔误: an office puts right a name, a text or a day that was miswritten in an application. Numbers of people, telephones and accounts stay as they are. */
+/**
+ * Typo correction (更正笔误): an office corrects a name, text or date in an application. Identity, phone and bank account numbers cannot be
+ * corrected.
+ */
 import { type Form, say, type Step } from '../engine/procedure.ts'
 
-/** The steps that do it: until the decision, and once a certificate was given. */
+/** The correction steps: one before the decision, and one after a certificate is issued. */
 export const mendingSteps: readonly string[] = ['mend', 'mendIssued']
 
-/** Its form. The mended answer itself is brought with it, so that it holds from then on (server/modules/public-services/services/correctTypos.ts). */
+/**
+ * Builds the correction form. The server adds the corrected answer to the step, so that it replaces the old one
+ * (server/modules/public-services/services/correctTypos.ts).
+ */
 export function mendingOf(application: Form): Form {
   const options = Object.entries(application).flatMap(([key, { type, telephone, brought, words, short = words }]) => {
     if (type === 'person') return [[key, say(`${short.zh}的姓名`, `${short.en}: the name`)] as const]

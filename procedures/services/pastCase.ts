@@ -1,6 +1,6 @@
 /**
- * A past case 历史办件: one that was closed before the platform, and came from a sheet. It is a kind of its own, so that nothing follows from it that follows from
- * the case of an item: nobody is waited for, no number counts it, it has no paper, no rating and no trips. Why: ADR 0032.
+ * Past cases (历史办件): cases closed before the platform was introduced, imported from a spreadsheet. They are a separate case kind, so
+ * they produce no tasks, statistics, documents, ratings or saved trips. See ADR 0032.
  */
 import { checkIdentityNumber, type LocalizedText } from '#rules'
 import { type Answers, amissIn } from '../engine/form.ts'
@@ -8,10 +8,10 @@ import { type Form, type Procedure, say } from '../engine/procedure.ts'
 import { headOf, narrow, type SheetRow, textIn } from '../engine/sheet.ts'
 import type { Item } from './item.ts'
 
-/** Each is the state in which such a case ends. */
+/** The keys are also the names of the end states. */
 const results = { DONE: say('办结', 'Done'), REFUSED: say('不予批准', 'Refused'), WITHDRAWN: say('撤回', 'Withdrawn') }
 
-/** The columns of the sheet. */
+/** The columns of the import spreadsheet. */
 export const pastColumns = {
   former: { words: say('原办件编号', 'Former number'), type: 'text' },
   item: { words: say('事项', 'Item'), type: 'text' },
@@ -25,7 +25,7 @@ export const pastColumns = {
 
 export type PastRow = Record<keyof typeof pastColumns, string>
 
-/** What is wrong in a row. `column` is the head. */
+/** A validation error in a row. `column` is the column header. */
 export interface PastFault {
   column: string
   says: LocalizedText
@@ -33,16 +33,19 @@ export interface PastFault {
 
 export const faultAt = (key: keyof PastRow, zh: string, en: string): PastFault => ({ column: headOf(pastColumns[key]), says: say(zh, en) })
 
-/** A former number as it is kept and looked for: narrow, in capitals, without spaces. */
+/** Normalises a former case number for storage and search: half-width, upper case, without spaces. */
 export const plainFormer = (typed: string): string => narrow(typed).toUpperCase()
 
-/** As much as can be typed into a search. */
+/** Equals the maximum length of a search query. */
 const longest = 60
 
-/** 5.3253E+17, #N/A, #REF! */
+/** Matches values damaged by Excel, such as 5.3253E+17, #N/A and #REF!. */
 const damaged = /^(\d\.\d+E\+\d+|#N\/A|#[A-Z/0]+[!?])$/
 
-/** A row, and all that is wrong with it whatever the platform holds. @param today YYYY-MM-DD */
+/**
+ * Parses a row and runs the checks that need no database.
+ * @param today YYYY-MM-DD
+ */
 export function pastIn(answers: Answers, today: string): { row: PastRow; faults: PastFault[] } {
   const keys = Object.keys(pastColumns) as (keyof PastRow)[]
   const said = Object.fromEntries(
@@ -71,7 +74,7 @@ export function pastIn(answers: Answers, today: string): { row: PastRow; faults:
   return { row, faults }
 }
 
-/** Of each row, the fault that an earlier one has its former number; none for the first. */
+/** Returns a list of errors for each row. A row has an error if an earlier row has the same former number. */
 export function repeatedIn(rows: readonly Pick<SheetRow, 'line' | 'answers'>[]): PastFault[][] {
   const first = new Map<string, number>()
   return rows.map(({ line, answers: { former } }) => {
@@ -85,7 +88,7 @@ export function repeatedIn(rows: readonly Pick<SheetRow, 'line' | 'answers'>[]):
   })
 }
 
-/** `past.old-age-allowance`: the procedure of an item's past cases. */
+/** Returns the procedure code for an item's past cases, such as `past.old-age-allowance`. */
 export const pastCodeOf = (itemCode: string): string => `past.${itemCode}`
 
 export const procedureOfPast = ({ code, version, name }: Pick<Item, 'code' | 'version' | 'name'>): Procedure => ({

@@ -1,4 +1,7 @@
-/** 老年人优待证: answered by the machine in seconds; only what it cannot answer reaches a counter. */
+/**
+ * Senior card (老年人优待证). It is issued automatically if the identity number shows an age of 60 or more. Other applications go to a
+ * counter.
+ */
 import { procedure } from '../engine/procedure.ts'
 
 export const seniorCard = procedure({

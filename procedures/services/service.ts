@@ -4,7 +4,7 @@ import { applicationForm, cited, orInfant, promiseToBring, reception } from './a
 import { type Item, procedureCodeOf, specialLinks } from './item.ts'
 import { mendingOf, mendingStep } from './mending.ts'
 
-/** What an item adds to a procedure where it has the thing in question. */
+/** The forms, states and steps that one feature of an item adds to its procedure. */
 interface Addition {
   forms?: Record<string, Form>
   states?: Record<string, State>
@@ -39,7 +39,7 @@ const examination: Form = {
 }
 const refused: State = { words: say('不予批准', 'Refused'), paper: say('不予批准决定书', 'Decision of refusal'), end: 'refused' }
 
-/** The paper of a case that was granted. */
+/** Returns the document or certificate to issue on approval. */
 const resultOf = ({ result }: Item): Pick<State, 'paper' | 'certificate'> =>
   result === undefined
     ? { paper: say('准予决定书', 'Decision to grant') }
@@ -75,7 +75,7 @@ function formOf(item: Item): Form {
   }
 }
 
-/** 即办件: whoever decides it receives it, and answers on the spot. Source: 行政许可法 34. */
+/** Instant item (即办件): the deciding office receives the application and decides immediately. Source: 行政许可法 34. */
 const onTheSpot = (item: Item): Addition => ({
   states: {
     RECEIVED: { words: say('待当场办理', 'To be done on the spot'), within: 'SVC-COUNTER.window' },
@@ -90,7 +90,10 @@ const onTheSpot = (item: Item): Addition => ({
 
 const acceptance = say('受理通知书', 'Notice of acceptance')
 
-/** 承诺件: received at the window, examined by the department, decided by its head, who had no hand in it. */
+/**
+ * Item with a promised limit (承诺件): the counter accepts it, the department examines it, and the department's head decides. The head must
+ * not have opened or examined the case.
+ */
 function inThreeHands(item: Item, form: Form): Addition {
   const accepted = [...('lacking' in form ? [{ when: 'size(answers.lacking) > 0', to: 'DEFICIENT' }] : []), { to: 'ACCEPTED' }]
   const notWhoDid = ['open', 'examine', ...('lacking' in form ? ['examineAhead'] : [])]
@@ -117,7 +120,7 @@ function inThreeHands(item: Item, form: Form): Addition {
     states: {
       RECEIVED: { words: say('待受理', 'Received'), within: 'SVC-CASE.accept', otherwise: 'silence' },
       ACCEPTED: { words: say('已受理，审查中', 'Accepted, being examined'), paper: acceptance, rest: true },
-      // Whatever comes back stands here, so that it is not accepted a second time.
+      // A case that returns to examination enters this state, so that it is not accepted a second time.
       EXAMINING: { words: say('继续审查', 'Being examined further'), rest: true },
       DECIDING: { words: say('待决定', 'To be decided'), rest: true },
       REFUSED: refused,
@@ -195,7 +198,7 @@ function inThreeHands(item: Item, form: Form): Addition {
   }
 }
 
-/** 送达. The time it takes is no part of the time to decide. Source: 行政许可法 44. */
+/** Delivery (送达). It does not count towards the time limit for the decision. Source: 行政许可法 44. */
 function delivery(item: Item): Addition {
   const has = (way: Item['deliveries'][number]) => item.deliveries.includes(way)
   const waiting = { ...resultOf(item), stops: say('已经决定，等送达', 'decided, to be delivered'), within: 'SVC-CASE.deliver' } as const
@@ -241,7 +244,7 @@ function delivery(item: Item): Addition {
   }
 }
 
-/** 特殊环节: told in writing, and not counted. Source: 行政许可法 45. */
+/** Special stages (特殊环节). The applicant gets a written notice, and the clock pauses. Source: 行政许可法 45. */
 const special = (links: NonNullable<Item['links']>): Addition => ({
   forms: {
     link: {
@@ -283,7 +286,10 @@ const special = (links: NonNullable<Item['links']>): Addition => ({
   },
 })
 
-/** 容缺受理: the department examines while the applicant fetches what they promised; nothing is decided before it has come. Source: rule SVC-RONGQUE. */
+/**
+ * Acceptance with missing documents (容缺受理). The department can start examining, but no decision is made until the promised documents
+ * arrive. Source: rule SVC-RONGQUE.
+ */
 const deficient: Addition = {
   forms: {
     supplied: {
@@ -337,7 +343,7 @@ const deficient: Addition = {
   },
 }
 
-/** 告知承诺: granted on the applicant's word, checked afterwards. Source: rule SVC-PROMISE. */
+/** Approval on the applicant's declaration (告知承诺), verified afterwards. Source: rule SVC-PROMISE. */
 const byWord = (item: Item): Addition => ({
   states: {
     CHECKING: {
@@ -374,7 +380,10 @@ const byWord = (item: Item): Addition => ({
   },
 })
 
-/** A certificate that is taken back ends a case that still runs: nothing is delivered or confirmed any more. @param from where it may stand then */
+/**
+ * Ends an open case when its certificate is revoked, which cancels delivery and verification.
+ * @param from the open states in which a certificate exists
+ */
 const takenBack = (from: readonly string[]): Addition => ({
   states: { TAKEN_BACK: { words: say('证照已撤销', 'The certificate was taken back'), end: 'refused' } },
   steps: { takeBack: { words: say('撤销证照', 'Certificate taken back'), from, by: 'machine', to: 'TAKEN_BACK', anytime: true } },
@@ -388,7 +397,10 @@ function together(additions: readonly Addition[]): Required<Addition> {
 
 const undecided = ['RECEIVED', 'CORRECTING', 'DEFICIENT', 'AWAITING', 'ACCEPTED', 'LINK', 'EXAMINING', 'DECIDING']
 
-/** @param item one without a finding of `lintItem` */
+/**
+ * Builds the procedure for a service item.
+ * @param item must pass `lintItem`
+ */
 export function procedureOf(item: Item): Procedure {
   const { matter, level, promised, statutory, links = [] } = item
   const apply = formOf(item)
@@ -406,7 +418,7 @@ export function procedureOf(item: Item): Procedure {
   const offices = isInstant ? ['window'] : ['window', 'department']
   const issued = item.result === undefined ? [] : among(['ISSUED', 'GRANTED', 'AT_STATION', 'DELIVERED', 'KEPT', 'CHECKING', 'CONFIRMED'])
   const since = isInstant ? 'RECEIVED' : among(['ACCEPTED', 'DEFICIENT'])
-  // The law that sets an item up seldom states its limits.
+  // Cite the service guide, because the law that establishes an item rarely states its time limits.
   const guide = say('本事项的办事指南', 'the guide of this item')
   return {
     code: procedureCodeOf(item.code),

@@ -1,6 +1,6 @@
 /**
- * 办事投诉: about how a case is handled, while it runs or afterwards. It is a case of its own, so that whoever is complained of neither reads nor ends it.
- * It stops no clock, and is no remedy against a decision. Source: rule SVC-COMPLAINT.
+ * Complaint about the handling of an open or closed case (办事投诉). It is a separate case, so the staff concerned can neither read nor
+ * close it. It pauses no deadline and is not an appeal against a decision. Source: rule SVC-COMPLAINT.
  */
 import { procedure, say } from '../engine/procedure.ts'
 

@@ -1,4 +1,4 @@
-/** Every item of the catalogue is lawful and gives a procedure without a finding; items with a mistake each are found out. */
+/** Lints all catalogue items and their procedures, and checks that the item lint reports invalid items. */
 import { expect, test } from 'vitest'
 import { lint } from '../engine/lint.ts'
 import { writtenItems } from './catalogue/index.ts'
@@ -12,15 +12,15 @@ const day = '2026-01-01'
 const all = itemsOn(day)
 const held = heldAmong(all)
 
-test('the items of a day are gathered once', () => {
+test('the item list for a day is cached', () => {
   expect(itemsOn(day) === all).toBe(true)
 })
 
-test('no item has a finding', () => {
+test('all items pass the item lint', () => {
   expect(all.flatMap((item) => lintItem(item, held).map(({ says }) => `${item.code}: ${says.en}`))).toEqual([])
 })
 
-test('nor has the procedure of any that is written out, or of one thing in life', () => {
+test('the procedures of all built-in items and life events pass the lint', () => {
   const procedures = [...all.slice(0, writtenItems.length).map(procedureOf), ...livesOn(day).map(procedureOfLife)]
   expect(procedures.flatMap((one) => lint(one).map(({ at, says }) => `${one.code} ${at}: ${says}`))).toEqual([])
   const undying = procedures.flatMap(({ code, states, steps }) =>
@@ -28,7 +28,7 @@ test('nor has the procedure of any that is written out, or of one thing in life'
       certificate !== undefined && end === undefined && steps['takeBack']?.from.includes(name) !== true ? [`${code} ${name}`] : [],
     ),
   )
-  expect(undying, 'would go on though its certificate was taken back').toEqual([])
+  expect(undying, 'states that stay open after the certificate is revoked').toEqual([])
   expect(livesOn(day).map(({ parts }) => parts.length)).toEqual(lives.map(({ items }) => items.length))
 }, 60_000)
 
@@ -42,11 +42,15 @@ test.each<[string, Partial<Item>, string]>([
     { conditions: [{ says: { zh: '交清卫生费', en: '' }, basis: '村规民约' }] },
     '条件“交清卫生费”没有法律依据',
   ],
-  ['other materials', paper('其他相关材料'), '兜底条款'],
-  ['a paper that a department holds', paper([...held].find((name) => /\p{Script=Han}/u.test(name)) ?? ''), '部门已经掌握'],
+  ['a catch-all document', paper('其他相关材料'), '兜底条款'],
+  ['a document a department already has', paper([...held].find((name) => /\p{Script=Han}/u.test(name)) ?? ''), '部门已经掌握'],
   ['a fee without a law', { fee: { fen: 500, basis: '' } }, '收费要有金额和法律依据'],
-  ['a promise longer than the law', { promised: { n: 25, unit: 'workingDays' }, statutory: { n: 30, unit: 'days' } }, '不能长于法定时限'],
+  [
+    'a promised limit that is too long',
+    { promised: { n: 25, unit: 'workingDays' }, statutory: { n: 30, unit: 'days' } },
+    '不能长于法定时限',
+  ],
   ['a village that grants benefits', { level: 'VILLAGE' }, '村级只能办理公共服务事项'],
-])('%s is found', (_what, change, says) => {
+])('the item lint reports %s', (_what, change, says) => {
   expect(lintItem({ ...allowance, ...change }, held).map((finding) => finding.says.zh)).toEqual([expect.stringContaining(says)])
 })

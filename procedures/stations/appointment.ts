@@ -1,6 +1,7 @@
 /**
- * 预约办事: half a day at a station. Nobody has to agree; a half day that is full is refused when it is asked for (server/modules/public-services/stations/booking.ts).
- * Morning and afternoon are states, so that they can be counted without opening anybody's answers.
+ * Booking of a half-day slot at a station (预约办事). It needs no approval; a request for a full slot is rejected immediately
+ * (server/modules/public-services/stations/booking.ts). Morning and afternoon are separate states, so bookings can be counted without
+ * reading applicants' answers.
  */
 import { procedure } from '../engine/procedure.ts'
 

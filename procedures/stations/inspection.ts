@@ -1,4 +1,7 @@
-/** 站点检查: whoever stands above a station writes down what is to be put right, and sees that it is. No marks, and no comparison with other stations. */
+/**
+ * Station inspection (站点检查). A superior records the problems and verifies that the station fixes them. Stations are not scored or
+ * compared.
+ */
 import { procedure } from '../engine/procedure.ts'
 
 const photos = { words: { zh: '照片', en: 'Photos' }, type: 'files', optional: true } as const

@@ -1,14 +1,14 @@
-/** Calibration 合议: which marks of a panel still need a reason, and what was changed. Source: ASSESS-PANEL. */
+/** Calibration 合议: finds a panel's outlier marks, which need a reason, and changes between submissions. Source: ASSESS-PANEL. */
 import type { RuleContext } from '../rule.ts'
 import { type Marks, standsOut } from './scoring.ts'
 
-/** What one expert gave in one turn. */
+/** One expert's marks and reasons in one submission. */
 export interface Given {
   marks: Marks
   reasons: Readonly<Record<string, string>>
 }
 
-/** Of each expert, the indicators at which their mark lies far from the others'. */
+/** Returns, for each expert, the indicator codes where their mark is far from the other experts' marks. */
 export const standingOut = (panel: readonly Given[], when: RuleContext): string[][] =>
   panel.map((own) =>
     Object.entries(own.marks)
@@ -22,7 +22,7 @@ export const standingOut = (panel: readonly Given[], when: RuleContext): string[
       .map(([code]) => code),
   )
 
-/** What a turn changed of the one before: a mark, or only its reason. */
+/** Lists the indicators whose mark or reason differs between two submissions. */
 export const whatChanged = (before: Given, after: Given): { code: string; from: number; to: number; reason: string }[] =>
   Object.entries(after.marks)
     .map(([code, to]) => ({ code, from: before.marks[code] ?? to, to, reason: after.reasons[code] ?? '' }))

@@ -1,4 +1,4 @@
-/** What a unit is told 反馈: its result line by line, what it does well, what it is to put right, and what has changed since it was last told. */
+/** Feedback 反馈 to an assessed unit: results by indicator, strengths, items to rectify, and changes since the previous feedback. */
 import type { LocalizedText, RuleContext } from '../rule.ts'
 import { type Band, fullMarks, formatPoints, type Marks, type Measured, panelMean, reckon, type Scale, type Weighed } from './scoring.ts'
 
@@ -13,10 +13,10 @@ interface Scheme extends Scale {
   indicators: readonly Named[]
 }
 
-/** What people found for an indicator, in place of what records or panel gave. */
+/** A manually set value for an indicator. It replaces the value from the records or the panel. */
 export interface Finding {
   code: string
-  /** As in `Measured`; for a `RUBRIC` a share. */
+  /** Same units as `Measured`; a share for a `RUBRIC`. */
   value: number
   reason: string
   byAppeal: boolean
@@ -24,38 +24,38 @@ export interface Finding {
 
 export interface ToldLine {
   code: string
-  /** Of the heading it stands under. */
+  /** Name of the parent indicator. */
   heading: string | null
   name: string
   kind: Weighed['kind']
   weight: number
   points: number | null
   sentence: LocalizedText
-  /** The words of the rubric for this mark, and for the next above it. */
+  /** The rubric text of the level reached. `next` is the text of the level above. */
   reached: string | null
   next: string | null
-  /** Of a finding. */
+  /** The reason for an override. */
   reason: string | null
   byAppeal: boolean
-  /** A formula gives it, so the records can show when it is put right. */
+  /** A formula computes the value, so the records can show when it is rectified. */
   fromRecords: boolean
-  /** It could have been better for the unit. */
+  /** The unit did not get the best possible result. */
   isShort: boolean
-  /** It is to be put right. */
+  /** Rectification 整改 is proposed. */
   toMend: boolean
 }
 
 const isShare = (kind: Weighed['kind']) => kind === 'RECORDS' || kind === 'RUBRIC'
 
-/** Can a line be no better, by what is found for it? Null where the indicator does not apply. */
+/** Returns whether a value is a full share or, for other kinds of indicator, zero. Null if the indicator does not apply. */
 export const isMet = (kind: Weighed['kind'], found: number | null): boolean | null =>
   found === null ? null : isShare(kind) ? found >= fullMarks : found <= 0
 
-/** What must be found for a line to give so many points; of a deduction, to take so many. */
+/** Returns the value at which an indicator gives `points`, or deducts them. */
 export const valueFor = ({ kind, weight }: Pick<Weighed, 'kind' | 'weight'>, points: number): number =>
   isShare(kind) ? Math.round((points * fullMarks) / weight) : points
 
-/** Single marks are not told: where three experts agree, each one's would be known. */
+/** Describes only the mean. Listing the marks would reveal each expert's mark when all agree. */
 function ofPanel({ weight }: Named, marks: readonly number[], mean: number, points: number, isTrimmed: boolean): LocalizedText {
   const signs = `${formatPoints(weight)}×${formatPoints(mean)}%＝${formatPoints(points)}`
   const [zh, en] = isTrimmed ? ['去掉最高分和最低分，', ', without the highest and the lowest,'] : ['', '']
@@ -66,10 +66,10 @@ function ofPanel({ weight }: Named, marks: readonly number[], mean: number, poin
 }
 
 /**
- * A unit's result as it reads it. It is proposed to put right what the records show to be lacking, what was deducted or vetoed, and what the panel marked
- * below the best band: no panel gives full marks for everything.
- * @param findings the oldest first; the last for an indicator holds
- * @returns null while too few experts have scored, or nothing can be counted
+ * Builds the result that a unit reads. Proposes rectification for shortfalls in the records, deductions, vetoes, and panel marks below the
+ * best band. The band is the threshold because no panel gives full marks for everything.
+ * @param findings oldest first; the last one for an indicator applies
+ * @returns null if too few experts have scored or no indicator applies
  */
 export function explain(scheme: Scheme, measured: Measured, findings: readonly Finding[], scores: readonly Marks[], when: RuleContext) {
   const found = new Map(findings.map((finding) => [finding.code, finding]))
@@ -111,7 +111,7 @@ export function explain(scheme: Scheme, measured: Measured, findings: readonly F
   return { lines, total, band, sentence }
 }
 
-/** What the office need not type. Paper is Chinese. */
+/** Drafts the strengths and advice for the office to edit. Chinese only, because the printed feedback is Chinese. */
 export function proposedWords(lines: readonly ToldLine[]): { strengths: string; help: string } {
   const good = lines.filter(({ kind, points, isShort, toMend }) => (points ?? 0) > 0 && (kind === 'RECORDS' ? !isShort : !toMend))
   const named = (some: readonly ToldLine[]) => some.map(({ name }) => name).join('、')
@@ -131,7 +131,10 @@ interface Version {
   band: Band
 }
 
-/** What differs between two versions of a result, a sentence each. @param bandWords what each band is called */
+/**
+ * Describes each difference between two versions of a result.
+ * @param bandWords the label of each band
+ */
 export function differences(before: Version, now: Version, bandWords: Readonly<Record<Band, LocalizedText>>): LocalizedText[] {
   const shown = ({ kind, points, isShort }: ToldLine): LocalizedText => {
     if (kind === 'VETO') return isShort ? { zh: '一票否决', en: 'the veto holds' } : { zh: '不否决', en: 'no veto' }

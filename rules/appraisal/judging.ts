@@ -1,22 +1,22 @@
 /** Blind review of an application: details hidden from reviewers, and conflicts of interest. */
 import type { LocalizedText } from '../rule.ts'
 
-/** What is on record of an applicant. */
+/** The recorded details that identify an applicant. */
 export interface Applicant {
   name: string
-  /** Who recommends them: their unit, or the department in charge of it. */
+  /** The recommending unit: the applicant's employer or its supervising department. */
   unit: string
-  /** Name, unit and office, as they wrote it. */
+  /** Name, unit and job title, as the applicant entered them. */
   line: string
-  /** Whoever has signed for them. */
+  /** The people who signed the recommendation. */
   signers: string
 }
 
-/** What a reviewer has declared. */
+/** A reviewer's declared details. */
 export interface Reviewer {
   name: string
   unit: string
-  /** People and units, one after the other. */
+  /** Related people and units, separated by punctuation or line breaks. */
   ties: string
 }
 
@@ -28,7 +28,7 @@ const plain = (text: string) =>
 
 const namesIn = (text: string) => text.split(/[,，、;；。:：()（）\n]+/).filter((name) => plain(name).length > 1)
 
-/** The names on record, the longest first. Of the line its unit counts by itself too: 县人民医院 of 县人民医院儿科主任. */
+/** Lists the recorded names, longest first. Also extracts the unit from `line`: 县人民医院 from 县人民医院儿科主任. */
 function namesOf({ name, unit, line, signers }: Applicant): string[] {
   const pieces = namesIn(line)
   const units = pieces.flatMap((piece) => /^.{2,}?(?:大学|学院|医院|研究院|研究所|中学|小学|学校|公司|集团|中心)/.exec(piece)?.[0] ?? [])
@@ -41,8 +41,8 @@ function namesOf({ name, unit, line, signers }: Applicant): string[] {
 const titles = ['医生', '医师', '大夫', '老师', '教授', '博士', '主任', '院长', '校长', '师傅']
 
 /**
- * What else the applicant is called: 小明 and 王医生 for 王小明, and each part of a name in several. One character, or three letters, would be found in any
- * text. A given name that is a word too (建设) goes all the same, and the office finds another word.
+ * Lists short forms of the name: 小明 and 王医生 for 王小明, and each part of a multi-part name. Skips parts of one character or up to
+ * three letters, which would match any text. A given name that is also a word (建设) is still redacted, and the office must rephrase.
  */
 function shortNamesOf({ name }: Applicant): string[] {
   const whole = plain(name)
@@ -54,18 +54,18 @@ function shortNamesOf({ name }: Applicant): string[] {
 
 const allNamesOf = (applicant: Applicant) => [...namesOf(applicant), ...shortNamesOf(applicant)]
 
-/** A telephone number, an identity number or an address for e-mail. */
+/** Matches a phone number, an identity number or an e-mail address. */
 const contacts = /(?<![\d.])(?:\d{17}[\dX]|1[3-9]\d[ -]?\d{4}[ -]?\d{4}|0\d{2,3}-\d{7,8})(?!\d)|[\w.+-]{1,64}@[\w-]+(?:\.[\w-]+)+/gi
 
-/** The text without the names on record and without contacts. What else gives somebody away, a person takes out. */
+/** Replaces recorded names and contact details with 某某. Staff must remove other identifying details by hand. */
 export const blinded = (text: string, applicant: Applicant): string =>
   allNamesOf(applicant).reduce((rest, name) => rest.replaceAll(name, '某某'), text.replaceAll(contacts, '某某'))
 
-/** A name on record that still stands in a text, however it is spaced, or a contact. */
+/** Finds a recorded name (ignoring spaces) or a contact detail that remains in a text. */
 export const nameLeftIn = (text: string, applicant: Applicant): string | undefined =>
   allNamesOf(applicant).find((name) => plain(text).includes(plain(name))) ?? text.normalize('NFKC').match(contacts)?.[0]
 
-/** Why they must not review this application, if anything on record says so. */
+/** Returns the reviewer's conflict of interest with the applicant, if the records show one. */
 export function conflictOf(reviewer: Reviewer, applicant: Applicant): LocalizedText | undefined {
   const isMeant = (said: string) =>
     plain(`${applicant.name}|${applicant.unit}|${applicant.line}`).includes(plain(said)) ||

@@ -1,6 +1,6 @@
 /**
- * Draws by chance: the panels are as asked, or it is true that there are none, as trying every way shows.
- * Seen to fail: with conflicts ignored, without balance, and when a unit never tries a second panel.
+ * Property tests of the draw: either the panels meet the request, or brute force confirms that no solution exists. The tests detect these
+ * planted faults: conflicts ignored, no balancing, and no backtracking to a second panel.
  */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
@@ -59,7 +59,7 @@ function byBruteForce({ experts, units, seats, panels }: DrawAsked): boolean {
   })
 }
 
-test('small draws are sound, or there is none', () => {
+test('a small draw returns valid panels, or fails only when no solution exists', () => {
   const seen = new Set<string>()
   const judge = (seed: string) => {
     const dice = new SeededRandom(seed)
@@ -75,7 +75,7 @@ test('small draws are sound, or there is none', () => {
 
 const bureau = { experts: 32, units: 16, panels: 6, seats: 5, conflicts: 100 }
 
-test('the bureau’s panels are drawn from 32 experts, the same from the same seed in whatever order they are listed', () => {
+test('with 32 experts, the same seed gives the same valid panels in any input order', () => {
   const drawn = times(100, (n) => {
     const asked = problem(`seed ${n}`, bureau)
     const found = drawPanels(asked)
@@ -83,34 +83,34 @@ test('the bureau’s panels are drawn from 32 experts, the same from the same se
     expect(drawPanels({ ...asked, experts: asked.experts.toReversed(), units: asked.units.toReversed() })).toEqual(found)
     return found
   })
-  // A published draw must be repeatable for ever.
+  // A published draw must stay reproducible in every later version.
   expect(JSON.stringify(drawn[0]).slice(0, 80)).toMatchInlineSnapshot(
     `"{"panels":[{"experts":["e1","e6","e31","e21","e27"],"units":["u0","u2","u4"]},{""`,
   )
 })
 
-test('everybody has about the same chance', () => {
+test('each expert has about the same chance of being drawn', () => {
   const asked = { ...problem('', { experts: 8, units: 4, panels: 2, seats: 2, conflicts: 0 }), seats: [null, null] }
   const sat = times(2000, (n) => drawPanels({ ...asked, seed: `${n}` })).flatMap((found) => ('panels' in found ? found.panels : []))
   const withFirst = sat.filter(({ units }) => units.includes('u0')).flatMap(({ experts }) => experts)
   for (const { id } of asked.experts) expect(Math.abs(withFirst.filter((each) => each === id).length - 500)).toBeLessThan(70)
 })
 
-test('it says what is lacking, and does not call impossible what it only gave up on', () => {
+test('names the missing experts, and does not report an abandoned search as impossible', () => {
   const asked = problem('few', { ...bureau, conflicts: 0 })
   const engineers = asked.experts.map((expert, n) => ({ ...expert, fields: n < 4 ? ['ENGINEERING'] : [] }))
   const words = { ENGINEERING: { zh: '工程技术', en: 'Engineering' } }
   expect(drawPanels({ ...asked, experts: engineers, seats: ['ENGINEERING', null] }, words)).toMatchObject({
     sentence: { zh: '6个组共要6位熟悉工程技术的专家，现有4位。请再邀请至少2位，或者降低要求。' },
   })
-  // Six who can only sit together, in a panel of five.
+  // These six experts can only sit together, but a panel has five seats.
   const others = asked.units.slice(2).map(({ id }) => id)
   const apart = asked.experts.slice(0, 30).map((expert, n) => ({ ...expert, conflicts: n < 6 ? others : [] }))
   const found = drawPanels({ ...asked, experts: apart, seats: times(5, () => null) })
   expect(found).toMatchObject({ obstacle: { what: 'GAVE_UP' }, sentence: { zh: expect.stringContaining('不能断定') } })
 })
 
-test('a replacement has no conflict, and the field of the seat if anybody has', () => {
+test("a replacement has no conflict, and knows the seat's field if any candidate does", () => {
   const experts = [
     { id: 'brother', fields: ['PARTY'], conflicts: ['u'] },
     { id: 'any', fields: [], conflicts: [] },

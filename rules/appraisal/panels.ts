@@ -1,8 +1,8 @@
 /**
- * The draw of panels 专家组抽签: the same seed and the same lists give the same panels on every machine, so anybody can repeat it.
+ * Draws expert panels 专家组抽签. The same seed and lists give the same panels on every machine, so the draw can be verified.
  *
- * Units are given to panels one by one. After each, every seat must still be fillable by somebody who has its field and no conflict with the panel's
- * units: a matching, which is exact. Where it is not, the unit tries the next panel, and then the unit before does.
+ * A backtracking search assigns units to panels one by one. After each assignment, an exact bipartite matching checks that every seat can
+ * still be filled by an expert who knows its field and has no conflict with the panel's units.
  */
 import { SeededRandom } from '../seededRandom.ts'
 import type { LocalizedText } from '../rule.ts'
@@ -10,7 +10,7 @@ import type { LocalizedText } from '../rule.ts'
 export interface Expert {
   id: string
   fields: readonly string[]
-  /** The units on which they must not decide. */
+  /** Ids of the units that the expert must not assess. */
   conflicts: readonly string[]
 }
 
@@ -20,7 +20,7 @@ export interface DrawAsked {
   experts: readonly Expert[]
   units: readonly { id: string; name: string }[]
   panels: number
-  /** One for each member of a panel: the field they must know, or null. */
+  /** One entry per panel seat: the required field, or null for any. */
   seats: readonly (string | null)[]
 }
 
@@ -32,21 +32,21 @@ export interface Panel {
 
 export type DrawObstacle =
   | { what: 'UNITS' }
-  /** Fewer experts than seats; of `fields`, where there are any. Not counted is who has conflicts with too many units to sit anywhere. */
+  /** Too few experts for the seats, or for `fields` if not empty. Experts with too many conflicts to join any panel are not counted. */
   | { what: 'EXPERTS'; fields: string[]; needed: number; have: number }
-  /** The same for the one panel of this unit. */
+  /** Too few experts without a conflict for this unit's panel. */
   | { what: 'UNIT'; unitId: string; fields: string[]; needed: number; have: number }
-  /** Every way was tried. */
+  /** The search was complete and found no solution. */
   | { what: 'CONFLICTS' }
-  /** Not every way was tried: another seed may do it. */
+  /** The search reached its limit. Another seed may succeed. */
   | { what: 'GAVE_UP' }
 
 export type Drawn = { panels: Panel[] } | { obstacle: DrawObstacle; sentence: LocalizedText }
 
-/** How often a unit is tried on a panel before the search gives up. Part of the draw: with another number a seed may give other panels. */
+/** The search gives up after this many unit assignments. Changing the limit can change the result of a published seed. */
 const tries = 2000
 
-/** Who holds each seat of each panel, one panel after the other. */
+/** The expert in each seat, as one flat list over all panels. */
 type Seated = (Expert | undefined)[]
 
 const byId = <T extends { id: string }>(list: readonly T[]) => list.toSorted((a, b) => (a.id < b.id ? -1 : 1))
@@ -54,8 +54,8 @@ const knows = (expert: Expert, field: string | null) => field === null || expert
 const isFree = (expert: Expert, units: readonly string[]) => !expert.conflicts.some((unit) => units.includes(unit))
 
 /**
- * Fills the empty seats, moving whoever sits if that helps.
- * @returns where it cannot: seats that together have one candidate too few
+ * Fills the empty seats, moving seated experts where needed (augmenting paths).
+ * @returns undefined on success; otherwise a set of seats that has one candidate too few
  */
 function fill(seated: Seated, experts: readonly Expert[], fits: (expert: Expert, seat: number) => boolean): number[] | undefined {
   const take = (seat: number, seen: Set<number>): boolean => {
@@ -73,7 +73,7 @@ function fill(seated: Seated, experts: readonly Expert[], fits: (expert: Expert,
   return undefined
 }
 
-/** What these experts lack for so many panels, if anything. */
+/** Returns the shortage of experts for this number of panels, if there is one. */
 function shortage(experts: readonly Expert[], seats: DrawAsked['seats'], panels: number) {
   if (experts.length < seats.length * panels) return { fields: [], needed: seats.length * panels, have: experts.length }
   const asked = Array.from({ length: panels }, () => seats.filter((field) => field !== null)).flat()
@@ -100,7 +100,7 @@ function search({ panels, seats }: DrawAsked, experts: readonly Expert[], units:
     const unit = units[next]
     if (unit === undefined) return seated
     const most = given.filter(({ length }) => length > least).length < larger ? least + 1 : least
-    // Panels that have no unit yet are all alike.
+    // Empty panels are interchangeable, so try only the first.
     const open = given.filter((own, at) => own.length < most && (own.length > 0 || given[at - 1]?.length !== 0))
     for (const own of open.toSorted((a, b) => a.length - b.length)) {
       left -= 1
@@ -133,7 +133,7 @@ function draw(asked: DrawAsked): Panel[] | DrawObstacle {
     const short = shortage(freeOf(unitId), seats, 1)
     if (short !== undefined) return { what: 'UNIT', unitId, ...short }
   }
-  // Units with few to choose from come first: what is going to fail then fails early.
+  // Assign the units with the fewest eligible experts first, so that dead ends appear early.
   const choice = new Map(units.map((unit) => [unit, freeOf(unit).length]))
   const tight = (unit: string) => Math.min(choice.get(unit) ?? 0, Math.ceil(experts.length * 0.75))
   return search(
@@ -144,8 +144,9 @@ function draw(asked: DrawAsked): Panel[] | DrawObstacle {
 }
 
 /**
- * Panels whose numbers of units differ by one at most, with nobody in two of them and nobody who has a conflict with a unit of theirs; or why not.
- * @param fieldWords what people call each field
+ * Draws the panels, or explains why it cannot. Their unit counts differ by at most one. No expert is in two panels or has a conflict with a
+ * unit of their panel.
+ * @param fieldWords the label of each field
  */
 export function drawPanels(asked: DrawAsked, fieldWords: Readonly<Record<string, LocalizedText>> = {}): Drawn {
   const found = draw(asked)
@@ -194,7 +195,7 @@ function inWords(
   }
 }
 
-/** Who takes a seat that was left, by lot among those without a conflict with the unit; one who knows the seat's field if there is one. */
+/** Draws a replacement among the experts without a conflict with the unit. Prefers experts who know the seat's field. */
 export function drawReplacement(seed: string, experts: readonly Expert[], unitId: string, field: string | null): string | undefined {
   const able = new SeededRandom(seed).shuffled(byId(experts)).filter((expert) => isFree(expert, [unitId]))
   return (able.find((expert) => knows(expert, field)) ?? able[0])?.id

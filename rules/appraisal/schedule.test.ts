@@ -1,6 +1,7 @@
 /**
- * 10,000 schedules by chance: each has no clash, or a reason that is true. The judge here shares no code with the solver and counts in minutes from Monday.
- * Seen to fail: without the pause between sessions, with a room given twice, and when nobody is moved to make way.
+ * Property tests on 10,000 random inputs: each gives a schedule without clashes, or a correct reason why none exists. The checker shares no
+ * code with the solver and counts minutes from Monday. The tests detect these planted faults: no pause between sessions, a double-booked
+ * room, and no moving of placed units.
  */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
@@ -8,7 +9,7 @@ import { SeededRandom } from '../seededRandom.ts'
 import { type ScheduleAsked, solveSchedule } from './schedule.ts'
 import { clashes, expertHours, type Placed } from './sittings.ts'
 
-/** From Monday 28 September 2026: National Day is 1 to 7 October, and Saturday the 10th is worked. */
+/** Monday 28 September 2026. The National Day holiday is 1 to 7 October, and Saturday the 10th is a working day. */
 const monday = Date.UTC(2026, 8, 27, 16)
 const worked = new Set([0, 1, 2, 10, 11, 12, 14, 15, 16, 17, 18, 21, 22])
 const dayAt = (n: number) => (n < 3 ? `2026-09-${28 + n}` : `2026-10-${String(n - 2).padStart(2, '0')}`)
@@ -83,7 +84,7 @@ function faults(asked: ScheduleAsked, sessions: readonly Placed[]): number {
   }).length
 }
 
-/** For each unit every room and time of the day's order in which it could be, were it alone with what is kept. */
+/** Lists every room and start time that each unit could take if only the fixed sessions existed. */
 function chances(asked: ScheduleAsked, unitIds: readonly string[]): Placed[][] {
   const length = asked.reading + asked.talk
   const inDay: number[] = []
@@ -120,7 +121,7 @@ function isWhole(asked: ScheduleAsked, sessions: Placed[]): boolean {
   )
 }
 
-test('10,000 schedules have no clash, or a true reason and help that helps', { timeout: 120_000 }, () => {
+test('10,000 random inputs give a valid schedule, or a correct reason and suggestions that work', { timeout: 120_000 }, () => {
   const seen = { solved: 0, refused: 0, tried: 0, helped: 0 }
   const judge = (name: string) => {
     const dice = new SeededRandom(name)
@@ -142,7 +143,7 @@ test('10,000 schedules have no clash, or a true reason and help that helps', { t
   expect(Math.min(...Object.values(seen))).toBeGreaterThan(1000)
 })
 
-test('a move by hand clashes exactly when the judge finds a fault', () => {
+test('a manual move has a clash exactly when the reference checker finds a fault', () => {
   const agrees = (name: string) => {
     const dice = new SeededRandom(name)
     const asked = problem(dice, false)
@@ -173,13 +174,13 @@ const bureau: ScheduleAsked = {
   now: at(0),
 }
 
-test('the bureau’s 16 units and 6 panels of 5 fit into one day and 4 rooms, here a Saturday that is worked', () => {
+test('16 units and 6 panels of 5 fit into 4 rooms on one working Saturday', () => {
   const found = solveSchedule(bureau)
   expect('sessions' in found && isWhole(bureau, found.sessions)).toBe(true)
   expect(expertHours(times(16, () => ({ minutes: 90, experts: 5 })))).toBe(120)
 })
 
-test('with three rooms it says what stands in the way, and what would help', () => {
+test('with only three rooms, explains the shortage and suggests another room or day', () => {
   expect(solveSchedule({ ...bureau, rooms: 3 })).toMatchObject({
     sentence: { zh: '每场90分钟，08:30、10:15、14:00、15:45开始，共4个时段。有16个单位要排，3间考核室在大家有空时只排得下12场。' },
     helps: [{ sentence: { zh: '用4间考核室' } }, { sentence: { zh: '加上10月12日' } }],

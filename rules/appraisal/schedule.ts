@@ -1,7 +1,7 @@
 /**
- * The schedule 考核日程 is solved, not searched for. Sessions begin together at the times of `startsOf`, and no expert is in two panels: so it is a flow from
- * units through (panel, time) to the rooms of that time. It finds a schedule whenever there is one at these times, and the one that ends first.
- * Where there is none it names units that are more than their places, which anybody can count.
+ * Solves the assessment schedule 考核日程 exactly, as a maximum-flow problem: units → (panel, time) → rooms at that time. This works
+ * because sessions start at the common times of `startsOf` and no expert is in two panels. If a schedule exists at these times, the solver
+ * finds the one that ends first. Otherwise it names a set of units with fewer slots than units, which is easy to check by hand.
  */
 import { worksOn } from '../calendar.ts'
 import { addDays, formatDay } from '../dates.ts'
@@ -9,24 +9,24 @@ import type { LocalizedText } from '../rule.ts'
 import { areTooClose, awayAt, type Circumstances, clockOf, type Frame, type Placed, startsOf } from './sittings.ts'
 
 export interface ScheduleAsked extends Circumstances {
-  /** Sessions that stay where they are. */
+  /** Fixed sessions that the solver must not move. */
   kept: readonly Placed[]
-  /** Nothing is put before this moment. */
+  /** No new session starts before this time (ms since 1970). */
   now: number
 }
 
-/** Each was tried, and is enough by itself. */
+/** A change that the solver has tried, and that alone makes the schedule solvable. */
 export interface Help {
   sentence: LocalizedText
   change: Partial<Frame>
-  /** The unit or expert who would have to be free after all. */
+  /** Id of the unit or expert who would have to cancel their absences. */
   freed?: string
 }
 
 export type Solved =
   | { sessions: Placed[] }
   | {
-      /** These units have only so many places between them. */
+      /** These units share only `places` slots, which is too few. */
       obstacle: { unitIds: string[]; places: number }
       sentence: LocalizedText
       helps: Help[]
@@ -63,7 +63,7 @@ function wantedOf(asked: ScheduleAsked): { times: Time[]; wanted: Wanted[] } {
   return { times, wanted }
 }
 
-/** Gives a unit a time no later than `last`, by moving others if need be. `seen` gathers all that were in the way. */
+/** Assigns a unit a time no later than `last`, moving other units if needed. `seen` collects every unit visited. */
 function place(unit: Wanted, last: number, seen: Set<Wanted>, full = new Set<Time>()): boolean {
   seen.add(unit)
   const times = unit.times.filter((time) => time.start <= last && !time.taken.includes(unit))
@@ -71,7 +71,7 @@ function place(unit: Wanted, last: number, seen: Set<Wanted>, full = new Set<Tim
   const free = times.find((time) => time.taken.length < time.rooms.length && sameOf(time).length === 0)
   if (free !== undefined) return free.taken.push(unit) > 0
   for (const time of times) {
-    // Either its own panel is busy then, or all rooms are; a room is asked for once in a chain of moves.
+    // Either the unit's panel or all rooms are busy at this time. One chain of moves tries to free a room only once per time.
     const own = sameOf(time)
     if (own.length === 0 && full.has(time)) continue
     if (own.length === 0) full.add(time)
@@ -83,12 +83,15 @@ function place(unit: Wanted, last: number, seen: Set<Wanted>, full = new Set<Tim
   return false
 }
 
-/** Time after time, so that it ends as early as it can. @returns who is left without one */
+/**
+ * Fills the time slots in order, so that the schedule ends as early as possible.
+ * @returns the units without a slot
+ */
 function flow(times: readonly Time[], wanted: readonly Wanted[]): Wanted[] {
   let left = [...wanted]
   const panels = new Set(wanted.map(({ panel }) => panel)).size
   for (const { start, rooms, taken } of times) {
-    // Whoever could not make way for one cannot for the next, until somebody has moved.
+    // A unit that could not be moved stays immovable until an assignment succeeds, so keep the visited sets until then.
     let [seen, full] = [new Set<Wanted>(), new Set<Time>()]
     left = left.filter((unit) => {
       if (taken.length === Math.min(rooms.length, panels) || !place(unit, start, seen, full)) return true
@@ -99,7 +102,7 @@ function flow(times: readonly Time[], wanted: readonly Wanted[]): Wanted[] {
   return left
 }
 
-/** A panel keeps its room where it can. */
+/** Assigns rooms. A panel keeps its room where possible. */
 function roomed(times: readonly Time[]): Placed[] {
   const usual = new Map<number, number>()
   return times.flatMap(({ start, rooms, taken }) => {
@@ -116,21 +119,21 @@ function roomed(times: readonly Time[]): Placed[] {
   })
 }
 
-/** At each time as many as there are rooms, or panels that could sit with one of these units. */
+/** Counts the slots for these units. Each time has the smaller of its free rooms and its available panels. */
 const placesOf = (times: readonly Time[], units: readonly Wanted[]) =>
   times.reduce((sum, time) => {
     const panels = new Set(units.filter((unit) => unit.times.includes(time)).map(({ panel }) => panel))
     return sum + Math.min(time.rooms.length, panels.size)
   }, 0)
 
-/** Every unit's session without a clash, those that are kept among them; or what stands in the way and what would help. */
+/** Returns a session for every unit without clashes, including the fixed sessions. If impossible, returns the obstacle and suggestions. */
 export function solveSchedule(asked: ScheduleAsked): Solved {
   const { times, wanted } = wantedOf(asked)
   const [left] = flow(times, wanted)
   if (left === undefined) return { sessions: [...asked.kept, ...roomed(times)] }
   const inTheWay = new Set<Wanted>()
   place(left, Infinity, inTheWay)
-  // The plainest reason first: one unit, one panel, all.
+  // Prefer the simplest explanation: one unit, then one panel, then all units.
   const plain = [...wanted.map((unit) => [unit]), ...wanted.map((unit) => wanted.filter(({ panel }) => panel === unit.panel)), wanted]
   const units = plain.find((some) => placesOf(times, some) < some.length) ?? [...inTheWay]
   const places = placesOf(times, units)
@@ -166,7 +169,7 @@ function inWords({ reading, talk, rooms, units: all }: ScheduleAsked, times: Tim
   }
 }
 
-/** No help is offered beyond so many further days, or so many people who could make time. */
+/** Limits for suggestions: extra days, and units or experts asked to cancel their absences. */
 const [mostDays, mostFreed] = [5, 3]
 
 function helpsFor(asked: ScheduleAsked, unitIds: readonly string[]): Help[] {
@@ -197,7 +200,7 @@ function helpsFor(asked: ScheduleAsked, unitIds: readonly string[]): Help[] {
         sentence: { zh: `加上${said.map(({ zh }) => zh).join('、')}`, en: `Add ${said.map(({ en }) => en).join(', ')}` },
       }
     })
-  // What is kept keeps its length.
+  // Fixed sessions cannot be shortened.
   const shorter = (asked.kept.length > 0 ? [] : [5, 10, 15])
     .map((less) => asked.talk - less)
     .filter((talk) => talk * 2 >= asked.talk)

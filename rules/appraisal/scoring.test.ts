@@ -1,8 +1,8 @@
 /**
- * The arithmetic of an assessment against another that is written differently: exact fractions of BigInt, in points and not in hundredths, with the numbers
- * of ASSESS-DROP and ASSESS-PANEL written out. And sums that were worked by hand.
+ * Compares assessment scoring with worked examples and with a reference implementation. The reference uses exact BigInt fractions, works in
+ * points instead of hundredths, and hard-codes the values of ASSESS-DROP and ASSESS-PANEL.
  *
- * Seen to fail: with the mean rounded down, and with `>` for `>=` at a band.
+ * The tests detect these planted faults: a mean rounded down, and `>` instead of `>=` at a band's threshold.
  */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
@@ -22,7 +22,7 @@ const isLess = (x: Fraction, y: Fraction) => minus(x, y)[0] < 0n
 const least = (x: Fraction, y: Fraction) => (isLess(y, x) ? y : x)
 const most = (x: Fraction, y: Fraction) => (isLess(x, y) ? y : x)
 const total = (all: readonly Fraction[]) => all.reduce(plus, nought)
-/** To two decimals, by what is left over. */
+/** Rounds half up to two decimals, using the remainder. */
 const rounded = ([a, b]: Fraction): Fraction => [(a * 100n) / b + (((a * 100n) % b) * 2n >= b ? 1n : 0n), 100n]
 const inHundredths = ([a, b]: Fraction) => Number((a * 100n) / b)
 
@@ -63,7 +63,7 @@ function exactly({ indicators, bands, caps }: Scale, measured: Measured, scores:
   return { lines, total: inHundredths(all), band, isWhole }
 }
 
-/** Round numbers meet halves and the edges of bands far more often than any would. */
+/** Favours round numbers, which hit rounding ties and band thresholds far more often than uniform values do. */
 const upTo = (max: number) =>
   fc.oneof(
     fc.integer({ min: 0, max }),
@@ -71,10 +71,10 @@ const upTo = (max: number) =>
     fc.constantFrom(0, 1, max - 1, max),
   )
 const kinds = fc.constantFrom<Weighed['kind']>('GROUP', 'RECORDS', 'RECORDS', 'RUBRIC', 'RUBRIC', 'DEDUCTION', 'BONUS', 'VETO')
-/** Also what a formula should never give. */
+/** Includes out-of-range values that a formula should never return. */
 const foundOf = (kind: Weighed['kind']) =>
   kind === 'VETO' ? fc.constantFrom(0, 1) : fc.oneof({ weight: 9, arbitrary: upTo(10_000) }, fc.constantFrom(-1, 10_001))
-/** An indicator, what was found for it or not, and the marks of up to nine experts, some missing. */
+/** An indicator, its optional measured value, and marks of up to nine experts, some of them missing. */
 const row = kinds.chain((kind) =>
   fc.record({
     kind: fc.constant(kind),
@@ -103,8 +103,8 @@ const units = fc
 const often = { numRuns: 300 }
 const placeOf = (band: Band | null) => bandNames.indexOf(band ?? 'POOR')
 
-describe('whatever the scheme, the records and the panel:', () => {
-  test('each line, the total and the band are those of exact fractions', () => {
+describe('for any scheme, records and panel', () => {
+  test('lines, total and band match the exact reference implementation', () => {
     const holds = fc.property(units, ({ scale, measured, scores }) => {
       const { lines, total: all, band, isWhole } = reckon(scale, measured, scores, when)
       const byCode = Object.fromEntries(lines.map(({ code, points }) => [code, points]))
@@ -113,7 +113,7 @@ describe('whatever the scheme, the records and the panel:', () => {
     fc.assert(holds, { numRuns: 2000 })
   })
 
-  test('the order of the experts changes nothing, not even a sentence', () => {
+  test('the order of the experts changes neither the result nor its explanation', () => {
     const shuffled = units.chain((unit) => fc.tuple(fc.constant(unit), fc.shuffledSubarray(unit.scores, { minLength: unit.scores.length })))
     const holds = fc.property(shuffled, ([{ scale, measured, scores }, others]) => {
       expect(reckon(scale, measured, others, when)).toEqual(reckon(scale, measured, scores, when))
@@ -121,7 +121,7 @@ describe('whatever the scheme, the records and the panel:', () => {
     fc.assert(holds, often)
   })
 
-  test('an indicator that does not apply is as if it were not there', () => {
+  test('an indicator that does not apply has no effect on the result', () => {
     const holds = fc.property(units, upTo(5000), ({ scale, measured, scores }, weight) => {
       const indicators = [...scale.indicators, { code: 'X', kind: 'RECORDS' as const, weight }]
       const { lines: _lines, ...others } = reckon(scale, measured, scores, when)
@@ -130,7 +130,7 @@ describe('whatever the scheme, the records and the panel:', () => {
     fc.assert(holds, often)
   })
 
-  test('a veto takes no points, and leaves the worse of two bands', () => {
+  test('a veto caps the band without changing the points', () => {
     const holds = fc.property(units, fc.constantFrom(...bandNames), ({ scale, measured, scores }, atMost) => {
       const indicators = [...scale.indicators, { code: 'X', kind: 'VETO' as const, weight: 0, atMost }]
       const [without, vetoed] = [
@@ -142,7 +142,7 @@ describe('whatever the scheme, the records and the panel:', () => {
     fc.assert(holds, often)
   })
 
-  test('a band begins at its number, and not a hundredth before', () => {
+  test('a band starts exactly at its threshold', () => {
     const holds = fc.property(units, ({ scale, measured, scores }) => {
       const { total: all, vetoes } = reckon(scale, measured, scores, when)
       const from = (GOOD: number) => reckon({ ...scale, bands: { GOOD, FAIRLY_GOOD: 0, AVERAGE: 0 } }, measured, scores, when).band
@@ -152,7 +152,7 @@ describe('whatever the scheme, the records and the panel:', () => {
     fc.assert(holds, often)
   })
 
-  test('a higher mark never costs a unit anything', () => {
+  test('a higher mark never lowers the total', () => {
     const holds = fc.property(units, upTo(10_000), ({ scale, measured, scores }, more) => {
       const raise = (marks: Marks) => Object.fromEntries(Object.entries(marks).map(([code, mark]) => [code, Math.min(mark + more, 10_000)]))
       const higher = scores.map((marks, n) => (n === 0 ? raise(marks) : marks))
@@ -161,7 +161,7 @@ describe('whatever the scheme, the records and the panel:', () => {
     fc.assert(holds, often)
   })
 
-  test('from five marks on, no single expert moves the mean beyond what the others gave', () => {
+  test('with five or more marks, one expert cannot move the mean outside the range of the others', () => {
     const holds = fc.property(fc.array(upTo(10_000), { minLength: 4, maxLength: 8 }), upTo(10_000), (others, mark) => {
       const { mean } = panelMean([mark, ...others], when)
       expect(Math.min(...others) <= mean && mean <= Math.max(...others)).toBe(true)
@@ -169,7 +169,7 @@ describe('whatever the scheme, the records and the panel:', () => {
     fc.assert(holds, often)
   })
 
-  test('a mark stands out when it lies 10 points and more than two standard deviations from the others', () => {
+  test('a mark is an outlier when it is at least 10 points and more than two standard deviations from the others', () => {
     const holds = fc.property(fc.array(upTo(10_000), { minLength: 2, maxLength: 8 }), upTo(10_000), (others, mark) => {
       const mean = over(total(others.map(of)), [BigInt(others.length), 1n])
       const squared = (each: number) => times(minus(of(each), mean), minus(of(each), mean))
@@ -180,12 +180,12 @@ describe('whatever the scheme, the records and the panel:', () => {
   })
 })
 
-describe('worked by hand:', () => {
+describe('worked examples', () => {
   test.each([
     [[8000, 8500, 9100], 8533], // 256 ÷ 3 = 85.333…
     [[8000, 8000, 8001, 8001], 8001], // 80.005, half up
     [[0, 8000, 8500, 9000, 10_000], 8500], // without 0 and 100
-    [[9000, 9000, 9000, 9000, 6000], 9000], // of four highest one is dropped
+    [[9000, 9000, 9000, 9000, 6000], 9000], // only one of the four highest marks is dropped
     [[7000, 8001, 8002, 8003, 8004, 9900], 8003], // 80.025, half up
   ])('the mean of %j is %i', (marks, mean) => {
     expect(panelMean(marks, when).mean).toBe(mean)
@@ -206,11 +206,11 @@ describe('worked by hand:', () => {
   }
   const panel = [8000, 8500, 9100].map((C) => ({ C }))
 
-  test('25 × 91.66 % = 22.915 is 22.92; 15; 60 × 85.33 % = 51.198 is 51.2: 89.12 is not yet good', () => {
+  test('rounds each line (22.92 + 15 + 51.2) to a total of 89.12, which is below GOOD', () => {
     expect(reckon(scale, { A: 9166, B: 10_000 }, panel, when)).toMatchObject({ total: 8912, band: 'FAIRLY_GOOD', isWhole: true })
   })
 
-  test('where B does not apply, 74.12 of 85 are 87.2; deductions of 4 and 3 are 5, a bonus of 3 is 2; and the sentence says so', () => {
+  test('rescales for an inapplicable indicator, caps deductions and bonus, and explains each step', () => {
     const { total: all, band, sentence } = reckon(scale, { A: 9166, B: null, D: 600, E: 300, F: 300, G: 1 }, panel, when)
     expect([all, band, sentence.zh]).toEqual([
       8420,
@@ -219,7 +219,7 @@ describe('worked by hand:', () => {
     ])
   })
 
-  test('two experts make no result', () => {
+  test('the result is incomplete with only two experts', () => {
     expect(reckon(scale, { A: 10_000, B: 5000 }, panel.slice(1), when)).toMatchObject({ total: 8125, isWhole: false })
   })
 })

@@ -1,6 +1,6 @@
 /**
- * The arithmetic of an assessment 考核: from what the records show and what the experts gave to a total and a band. Points, weights and marks are whole
- * hundredths, as money is whole 分: 87.5 is 8750. Each line is rounded half up by itself and the lines add up, so that a unit can do the sum again.
+ * Calculates the total and band of an assessment 考核 from measured values and experts' marks. Points, weights and marks are integers in
+ * hundredths: 87.5 is 8750. Each line is rounded half up before the lines are added, so that a unit can check the total by hand.
  * Source: ASSESS-DROP, ASSESS-PANEL, ASSESS-GRADE; docs/adr/0041-assessment.md.
  */
 import { count, type LocalizedText, type RuleContext } from '../rule.ts'
@@ -12,30 +12,33 @@ export const fullMarks = 10_000
 export const bandNames = ['GOOD', 'FAIRLY_GOOD', 'AVERAGE', 'POOR'] as const
 export type Band = (typeof bandNames)[number]
 
-/** What the arithmetic reads of an indicator. */
+/** The fields of an indicator that scoring needs. */
 export interface Weighed {
   code: string
   /**
-   * `GROUP` only heads others. `RECORDS` is a share of its weight, computed from records; `RUBRIC` is marked by the panel: these two weigh 100 together.
-   * `DEDUCTION` and `BONUS` go on top, each up to its weight. A `VETO` keeps the band at `atMost` or below.
+   * - `GROUP`: only a heading for other indicators.
+   * - `RECORDS`: a share of its weight, computed from records.
+   * - `RUBRIC`: marked by the panel. The weights of `RECORDS` and `RUBRIC` add up to 100.
+   * - `DEDUCTION`, `BONUS`: applied afterwards, each up to its weight.
+   * - `VETO`: caps the band at `atMost`.
    */
   kind: 'GROUP' | 'RECORDS' | 'RUBRIC' | 'DEDUCTION' | 'BONUS' | 'VETO'
   weight: number
-  /** `POOR` unless told. */
+  /** The best band possible under a veto. Default: `POOR`. */
   atMost?: Band | undefined
 }
 
 export interface Scale {
   indicators: readonly Weighed[]
-  /** The least total of each band but the last. */
+  /** The minimum total for each band except the lowest. */
   bands: Readonly<Record<Exclude<Band, 'POOR'>, number>>
-  /** Of all deductions together, and of all bonuses. */
+  /** Limits for the sum of all deductions and the sum of all bonuses. */
   caps: { deductions: number; bonus: number }
 }
 
 /**
- * What was found of a unit, by indicator. `RECORDS`: the share met, 0 to 10000; `DEDUCTION` and `BONUS`: points; `VETO`: 1 when it holds. Null or
- * nothing: it does not apply to this unit, as when nothing was owed and the formula divides by zero.
+ * A unit's measured values by indicator code. `RECORDS`: the share achieved, 0 to 10000. `DEDUCTION` and `BONUS`: points. `VETO`: 1 if
+ * triggered. Null or missing means not applicable, for example when nothing was required and the formula divides by zero.
  */
 export type Measured = Readonly<Record<string, number | null>>
 
@@ -44,24 +47,24 @@ export type Marks = Readonly<Record<string, number>>
 
 export interface Line {
   code: string
-  /** What it adds, negative for a deduction; null when it does not apply or nobody has marked it. */
+  /** Negative for a deduction. Null if the indicator does not apply or has no marks. */
   points: number | null
   sentence: LocalizedText
 }
 
 export interface Reckoning {
   lines: Line[]
-  /** The weight of the lines that count, and their points. Where that is less than 100, the points are brought to 100. */
+  /** Total weight and points of the applicable lines. If the weight is below 100, the points are rescaled to 100. */
   counted: { weight: number; points: number }
   base: number | null
   deductions: number
   bonus: number
-  /** 0 to 10000; null when nothing counts. */
+  /** 0 to 10000; null if no indicator applies. */
   total: number | null
-  /** Codes of the vetoes that hold. */
+  /** Codes of the triggered vetoes. */
   vetoes: string[]
   band: Band | null
-  /** False while too few experts have scored: the total is then that of the records alone, and no result. */
+  /** Whether the result is complete. While too few experts have scored, the total covers only the records and is provisional. */
   isWhole: boolean
   sentence: LocalizedText
 }
@@ -69,15 +72,18 @@ export interface Reckoning {
 /** 8750 → 87.5. */
 export const formatPoints = (hundredths: number): string => String(hundredths / 100)
 
-/** a ÷ b for whole numbers that are not negative, half up. */
+/** Divides non-negative integers, rounding half up. */
 const halfUp = (a: number, b: number): number => Math.floor((2 * a + b) / (2 * b))
 const sum = (numbers: readonly number[]): number => numbers.reduce((all, each) => all + each, 0)
 const within = (value: number, most: number): number => Math.min(Math.max(value, 0), most)
 
-/** Fewer scores than this make no result. Source: ASSESS-PANEL. */
+/** Returns the minimum number of experts' scores for a result. Source: ASSESS-PANEL. */
 export const leastScores = (when: RuleContext): number => count('ASSESS-PANEL', 'min', when)
 
-/** The mean of a panel's marks for one indicator: from five marks on without the highest and the lowest, half up. @param marks one at least */
+/**
+ * Averages a panel's marks for one indicator, rounding half up. With five or more marks, drops the highest and the lowest.
+ * @param marks must not be empty
+ */
 export function panelMean(marks: readonly number[], when: RuleContext): { mean: number; isTrimmed: boolean; sentence: LocalizedText } {
   const ordered = marks.toSorted((a, b) => a - b)
   const [low, high] = [count('ASSESS-DROP', 'dropLow', when), count('ASSESS-DROP', 'dropHigh', when)]
@@ -98,23 +104,23 @@ export function panelMean(marks: readonly number[], when: RuleContext): { mean: 
 }
 
 /**
- * Does a mark lie more than 2σ from the rest of the panel? It is compared with the others alone: counted among them, no mark of five can ever lie so
- * far. Where the others agree, a small difference is none. Source: ASSESS-PANEL.
+ * Returns whether a mark is more than 2σ from the other experts' mean. The mark is left out of the mean and σ; otherwise no mark in a panel
+ * of five could be an outlier. A minimum distance also applies, for panels where the others agree closely. Source: ASSESS-PANEL.
  */
 export function standsOut(mark: number, others: readonly number[], when: RuleContext): boolean {
   const n = others.length
   if (n < 2) return false
-  // Both sides times n, so that all stays whole.
+  // Multiply both sides by n to stay in integers.
   const away = Math.abs(n * mark - sum(others))
   if (away < n * count('ASSESS-PANEL', 'apart', when) * 100) return false
   const squares = n * sum(others.map((each) => each * each)) - sum(others) ** 2
   return away ** 2 * (n - 1) > count('ASSESS-PANEL', 'sigmas', when) ** 2 * n * squares
 }
 
-/** No points and all points are given with a reason. */
+/** Returns whether a mark is zero or full. Such a mark requires a reason. */
 export const isExtreme = (mark: number): boolean => mark === 0 || mark === fullMarks
 
-/** The band of a total, before vetoes. */
+/** Returns the band for a total, before vetoes. */
 export const bandOf = (total: number, { bands }: Pick<Scale, 'bands'>): Band =>
   bandNames.find((band) => band === 'POOR' || total >= bands[band]) ?? 'POOR'
 
@@ -152,8 +158,8 @@ function lineOf({ code, kind, weight }: Weighed, found: number | null, marks: re
 }
 
 /**
- * A unit's lines, total and band.
- * @param scores the last score of each expert who counts; none for a simulation, or for how a unit stands during the year
+ * Calculates a unit's lines, total and band.
+ * @param scores the latest marks of each counted expert; empty for a simulation or a mid-year estimate
  */
 export function reckon(scale: Scale, measured: Measured, scores: readonly Marks[], when: RuleContext): Reckoning {
   const isEnough = scores.length >= leastScores(when)
@@ -179,7 +185,7 @@ export function reckon(scale: Scale, measured: Measured, scores: readonly Marks[
   return { ...parts, base, total, band: bandNames[worst] ?? 'POOR', isWhole, sentence }
 }
 
-/** @param uncapped what the lines add up to */
+/** @param uncapped the sums of deductions and bonuses before the caps */
 function inWords(
   { counted, deductions, bonus, vetoes }: Pick<Reckoning, 'counted' | 'deductions' | 'bonus' | 'vetoes'>,
   base: number,

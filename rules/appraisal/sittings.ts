@@ -1,21 +1,21 @@
 /**
- * The days of an assessment: when sessions can begin, and what is wrong with a schedule.
- * Moments are milliseconds since 1970; times of day are those of Asia/Shanghai on every device.
+ * Start times of assessment sessions, and clash detection for a schedule. Moments are milliseconds since 1970. Times of day are in
+ * Asia/Shanghai on every device.
  */
 import { worksOn } from '../calendar.ts'
 import { formatDay, dayOf } from '../dates.ts'
 import type { LocalizedText } from '../rule.ts'
 
-/** What the office lays down. Lengths are minutes. */
+/** The scheduling settings 日程条件 that the office chooses. Durations are in minutes. */
 export interface Frame {
   days: readonly string[]
-  /** `08:30` to `12:00`, `14:00` to `17:30`, in their order: between them is lunch. */
+  /** Working periods in order, for example `08:30` to `12:00` and `14:00` to `17:30`. */
   hours: readonly { from: string; until: string }[]
-  /** The panel reads the evidence, then talks with the unit; after both it has a pause, and so has the room. */
+  /** A session is `reading` (the panel reads the evidence), then `talk` with the unit. Panel and room then need a `pause`. */
   reading: number
   talk: number
   pause: number
-  /** Rooms of the command centre, numbered from 1. */
+  /** Number of rooms in the command centre. Rooms are numbered from 1. */
   rooms: number
 }
 
@@ -26,16 +26,16 @@ export interface Party {
   away: readonly { from: number; until: number }[]
 }
 
-/** A session that has its room and the moment at which reading begins. */
+/** A session with its room and the time at which reading starts. */
 export interface Placed {
   unitId: string
   room: number
   start: number
 }
 
-/** Everything that a schedule is judged by. */
+/** All data needed to check a schedule. */
 export interface Circumstances extends Frame {
-  /** Six digits, for days of rest that are local. */
+  /** Six-digit county code, for local holidays. */
   county: string
   units: readonly (Party & { panel: number; experts: readonly string[] })[]
   experts: readonly Party[]
@@ -43,7 +43,7 @@ export interface Circumstances extends Frame {
 
 type Spans = readonly { from: string; until: string }[]
 
-/** The same from what the platform shows, where moments are texts. */
+/** Builds `Circumstances` from API data, in which moments are ISO strings. */
 export function scheduleAround(
   frame: Frame,
   county: string,
@@ -79,13 +79,13 @@ export interface ScheduleClash {
 
 export const minute = 60_000
 
-/** `09:05` in Asia/Shanghai. */
+/** Formats a moment as `09:05` in Asia/Shanghai. */
 export const clockOf = (moment: string | number): string => new Date(new Date(moment).getTime() + 480 * minute).toISOString().slice(11, 16)
 
-/** Milliseconds of a day and a time of Asia/Shanghai. */
+/** Converts a date and time in Asia/Shanghai to milliseconds since 1970. */
 export const momentOn = (day: string, clock: string): number => Date.parse(`${day}T${clock}:00+08:00`)
 
-/** The moments at which sessions begin, as closely as lengths and pauses allow. */
+/** Lists the session start times, as close together as durations and pauses allow. */
 export function startsOf({ days, hours, reading, talk, pause }: Frame, county: string): number[] {
   const starts: number[] = []
   const length = (reading + talk) * minute
@@ -101,14 +101,14 @@ export function startsOf({ days, hours, reading, talk, pause }: Frame, county: s
 
 const isAway = ({ away }: Party, from: number, until: number) => away.some((span) => span.from < until && from < span.until)
 
-/** Who cannot be at a session that begins then. The unit is not needed while the panel reads. */
+/** Lists the participants who are absent for a session at `start`. The unit is not needed while the panel reads. */
 export function awayAt({ experts, reading, talk }: Circumstances, unit: Circumstances['units'][number], start: number): Party[] {
   const end = start + (reading + talk) * minute
   const missing = experts.filter((expert) => expert.away.length > 0 && unit.experts.includes(expert.id) && isAway(expert, start, end))
   return isAway(unit, start + reading * minute, end) ? [unit, ...missing] : missing
 }
 
-/** Would one of two sessions begin before the other and its pause are over? */
+/** Returns whether sessions at these two start times overlap, including the pause. */
 export const areTooClose = ({ reading, talk, pause }: Frame, a: number, b: number): boolean =>
   Math.abs(a - b) < (reading + talk + pause) * minute
 
@@ -127,7 +127,7 @@ function ofOne(around: Circumstances, unit: Circumstances['units'][number], { ro
   return found
 }
 
-/** Everything that is wrong with these sessions, wherever they were put. */
+/** Lists all clashes of these sessions, whether the solver or a user placed them. */
 export function clashes(around: Circumstances, sessions: readonly Placed[]): ScheduleClash[] {
   const all = sessions.flatMap((placed) => around.units.filter(({ id }) => id === placed.unitId).map((unit) => ({ ...placed, unit })))
   const found = all.flatMap((each) => ofOne(around, each.unit, each))
@@ -150,7 +150,7 @@ export function clashes(around: Circumstances, sessions: readonly Placed[]): Sch
   return found
 }
 
-/** The time of experts: for each session its minutes, once for everybody who sits in it. Hours have one decimal, half up. */
+/** Sums session minutes × experts. Returns hours, rounded half up to one decimal. */
 export function expertHours(sessions: readonly { minutes: number; experts: number }[]): number {
   return Math.round(sessions.reduce((sum, { minutes, experts }) => sum + minutes * experts, 0) / 6) / 10
 }

@@ -1,9 +1,12 @@
-/** What the thresholds and terms say of an organisation on a day. They warn and become duties; they never block (approved exceptions count). */
+/**
+ * Checks an organisation's size, leadership and term on a given day. Findings are warnings or duties and never block an action. Approved
+ * exceptions are marked.
+ */
 import { said as withSource } from '../cite.ts'
 import { remindOn } from '../deadlines.ts'
 import { count, type LocalizedText, type RuleContext } from '../rule.ts'
 
-/** An organisation as far as the thresholds look at it. */
+/** The fields of an organisation that the checks need. */
 export interface Measured {
   county: string
   kind: string
@@ -26,7 +29,7 @@ export interface OrganisationFinding {
   excepted: boolean
 }
 
-/** A finding with the days it knows: from which it calls for something, and by which it should be done. */
+/** A finding with optional dates: action is needed from `since` and is due on `by`. */
 export interface DatedFinding extends OrganisationFinding {
   since?: string
   by?: string
@@ -34,13 +37,13 @@ export interface DatedFinding extends OrganisationFinding {
 
 const branches = ['BRANCH', 'JOINT_BRANCH', 'FLOATING_ORG']
 const elected = [...branches, 'GENERAL_BRANCH', 'GRASSROOTS_COMMITTEE']
-/** Seats that make a committee; a branch without one has a secretary and perhaps a deputy. */
+/** Roles that show a committee exists. A branch without a committee has only a secretary and perhaps a deputy. */
 export const committeeRoles: readonly string[] = ['组织委员', '宣传委员', '纪检委员', '委员']
 
-/** Is there a 支部委员会 in office? */
+/** Returns whether a 支部委员会 is in office. */
 const hasCommittee = (term: Measured['term']): boolean => term !== null && term.seats.some(({ role }) => committeeRoles.includes(role))
 
-/** What is found. `exceptions` are those in force on the day. */
+/** Lists an organisation's findings. `exceptions` are the exceptions in force on that day. */
 export function organisationFindings(
   organisation: Measured,
   counts: Headcount,
@@ -55,7 +58,7 @@ export function organisationFindings(
   }))
 }
 
-/** The same with the days, for the duties made of them. */
+/** Like `organisationFindings`, with the dates needed to turn findings into duties. */
 export function datedFindings(
   organisation: Measured,
   counts: Headcount,
@@ -86,7 +89,7 @@ interface Found {
   by?: string
 }
 
-/** Does any threshold look at how many members an organisation of this kind has? Those of `size` and of `committee` do. */
+/** Returns whether a member-count threshold applies to this kind of organisation. Keep in step with `size` and `committee`. */
 export const isSized = (kind: string): boolean => [...branches, 'GENERAL_BRANCH', 'GRASSROOTS_COMMITTEE'].includes(kind)
 
 function size({ kind }: Measured, { full, all }: Headcount, when: RuleContext): Found[] {
@@ -162,7 +165,7 @@ function committee({ kind, term: current }: Measured, { full }: Headcount, when:
   ]
 }
 
-/** Is this a branch with members enough to elect a secretary, and without one? Source: ORG-NO-COMMITTEE. */
+/** Returns whether a branch has enough members to elect a secretary but has none. Source: ORG-NO-COMMITTEE. */
 export const lacksSecretary = ({ kind, term: current }: Pick<Measured, 'kind' | 'term'>, { full }: Headcount, when: RuleContext): boolean =>
   branches.includes(kind) && full >= count('ORG-BRANCH-MIN', 'min', when) && current?.seats.some(({ role }) => role === '书记') !== true
 

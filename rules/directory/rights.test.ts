@@ -1,11 +1,11 @@
-/** The rights table: who counts in the denominator of a vote. */
+/** Tests which members attend meetings and count in the denominator of a vote. */
 import { describe, expect, test } from 'vitest'
 import { rightsOf, type Standing } from './rights.ts'
 
 const asOf = '2026-03-31'
 const full: Standing = { stage: 'FULL', membership: 'NORMAL', rightsSuspendedUntil: null, asOf }
 
-describe('who counts', () => {
+describe('attendance and voting rights of', () => {
   test.each<{ who: string; standing: Standing; where: 'HOME' | 'HOST'; attends: boolean; counts: boolean; because: string }>([
     { who: 'a full member', standing: full, where: 'HOME', attends: true, counts: true, because: '正式党员' },
     {

@@ -5,21 +5,21 @@ import { nationalDefault, type CitedVerdict, type LocalizedText } from '../rule.
 export interface Standing {
   stage: 'APPLICANT' | 'ACTIVIST' | 'DEVELOPMENT_TARGET' | 'PROBATIONARY' | 'FULL' | 'FORMER'
   membership: 'NONE' | 'NORMAL' | 'SUSPENDED' | 'TERMINATED'
-  /** Without a vote until this day, that day included; the reason is not known here. */
+  /** Last day without voting rights, inclusive. The reason is not stored here. */
   rightsSuspendedUntil: string | null
   asOf: string
 }
 
 export interface Rights extends CitedVerdict {
-  /** Belongs at the meeting of all members. */
+  /** Is expected at general meetings. */
   attends: boolean
-  /** In 应到会有表决权. */
+  /** Counts among the expected voters 应到会有表决权. */
   counts: boolean
   votes: boolean
   canBeElected: boolean
 }
 
-/** At the home branch, or as a guest of a host branch. A floating member counts only at home. */
+/** Returns a member's rights at the home branch or as a guest of a host branch. A floating member votes only at home. */
 export function rightsOf(standing: Standing, where: 'HOME' | 'HOST'): Rights {
   const say = (attends: boolean, has: boolean, sentence: LocalizedText): Rights => ({
     attends,

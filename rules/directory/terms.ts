@@ -1,11 +1,11 @@
-/** 届: when a committee sat. */
+/** Derives committee periods from terms of office 届. */
 import { addDays } from '../dates.ts'
 import { forever } from '../party-life/duties.ts'
 import { committeeRoles } from './findings.ts'
 import type { Span } from '../periods.ts'
 /**
- * When a committee sat, from the seats of one term after another. An expired committee stays in office until the next; before the first term on record
- * sat the one before it, unless it was the first of all.
+ * Returns the periods in which a committee was in office, based on each term's seats. An expired committee stays in office until the next
+ * term starts. If the earliest recorded term is not term 1, a committee is assumed to have existed before it.
  */
 export function committeesOf(
   terms: readonly { seq?: number; startOn: string; seats: readonly { role: string; from: string; until: string | null }[] }[],
@@ -23,5 +23,5 @@ export function committeesOf(
   })
 }
 
-/** The later of two last days; none is the latest. */
+/** Returns the later end date. Null means open-ended. */
 const later = (a: string | null, b: string | null) => (a === null || b === null ? null : a > b ? a : b)

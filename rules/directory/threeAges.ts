@@ -1,8 +1,8 @@
-/** 三龄: age, years of work and years in the Party, each counted from a day that papers of the archive prove. Source: CADRE-BIRTHDAY. */
+/** 三龄: age, years of work and years in the Party. Each starts on a date that archive documents must prove. Source: CADRE-BIRTHDAY. */
 import type { LocalizedText } from '../rule.ts'
 import { yearsOld } from '../membership/transfer.ts'
 
-/** What a paper of the archive says of one of the three days: a day, or only its month. */
+/** An archive document and the date that it states. `says` is a full date or only a month. */
 export interface Statement {
   title: string
   formedOn: string
@@ -10,22 +10,27 @@ export interface Statement {
 }
 
 export interface Reckoned {
-  /** Whole years; null while nothing is on record. */
+  /** Completed years; null if no date is recorded. */
   years: number | null
-  /** `PROVED` all papers agree with the record · `UNPROVED` no paper speaks of it · `CONFLICT` · `DECIDED` the head has ruled on these papers. */
+  /**
+   * `PROVED`: all documents match the record. `UNPROVED`: no document states the date. `CONFLICT`: the dates differ. `DECIDED`: the head
+   * has ruled on these documents.
+   */
   state: 'PROVED' | 'UNPROVED' | 'CONFLICT' | 'DECIDED'
-  /** In a conflict, what the earliest paper says; null where papers of that day disagree. */
+  /** In a conflict, the date in the earliest document. Null if documents of that same day disagree. */
   proposed: string | null
   sum: LocalizedText
 }
 
-/** A month agrees with each of its days. */
+/** A month matches every date within it. */
 const agree = (a: string, b: string) => a.startsWith(b) || b.startsWith(a)
 const allAgree = (days: readonly string[]) => days.every((a) => days.every((b) => agree(a, b)))
 
 /**
- * Of papers that differ, the one formed first counts (组通字〔2006〕41号). That only proposes: the head decides.
- * @param recorded the day on record @param isDecided the head has ruled on this record and these papers
+ * Calculates one of the three ages and checks it against the documents. If they differ, proposes the earliest document's date
+ * (组通字〔2006〕41号); the head decides.
+ * @param recorded the recorded date
+ * @param isDecided the head has ruled on this record and these documents
  */
 export function reckonAge(recorded: string | null, statements: readonly Statement[], isDecided: boolean, today: string): Reckoned {
   const years = recorded === null ? null : Math.max(0, yearsOld(recorded, today))

@@ -11,7 +11,7 @@ const read = (move: string) => {
 }
 const vector = (name: string) => moves.find(([called]) => called === name) ?? ['', [], [], []]
 
-test.each(quorums)('of %i members %i come and %i agree', (members, come, agree) => {
+test.each(quorums)('a committee of %i needs %i present and %i in favour', (members, come, agree) => {
   expect([
     outcomeOf(members, agree, come - agree),
     outcomeOf(members, agree - 1, come - agree + 1),
@@ -19,11 +19,11 @@ test.each(quorums)('of %i members %i come and %i agree', (members, come, agree) 
   ]).toEqual(['PASSED', 'REJECTED', 'INVALID'])
 })
 
-test.each(votes)('of %i: %i agree, %i disagree, %i want to wait', (members, agree, disagree, defer, outcome) => {
+test.each(votes)('outcome for %i members with %i in favour, %i against and %i for deferral', (members, agree, disagree, defer, outcome) => {
   expect(outcomeOf(members, agree, disagree, defer)).toBe(outcome)
 })
 
-test.each(days)('%s on %s: until %s', (what, first, last) => {
+test.each(days)('the %s period from %s ends on %s', (what, first, last) => {
   expect({ recommended: recommendedUntil, notice: noticeUntil, trial: onTrialUntil }[what](first, when.at).day).toBe(last)
 })
 
@@ -31,15 +31,15 @@ test.each(moves)('a move: %s', (_name, holders, written, gives) => {
   expect(findingsOf(seats, holders, written.map(read), when).map(({ kind }) => kind)).toEqual(gives)
 })
 
-test('a finding does its sum and names its article', () => {
-  const [, holders, written] = vector('a third of two')
+test('a finding shows its calculation and cites its article', () => {
+  const [, holders, written] = vector('a third holder for two places')
   expect(findingsOf(seats, holders, written.map(read), when)[0]?.sentence.zh).toBe(
     '副局长职数2名，调整后有3人，超出1人。《公务员法》第四十三条',
   )
 })
 
-test('a couple in one line of command is found where nobody moves', () => {
-  expect(kinInLine(seats, vector('both arrive, and it is said once')[1], when).map(({ sentence }) => sentence.zh)).toEqual([
+test('finds relatives in a direct reporting line without any move', () => {
+  expect(kinInLine(seats, vector('two relatives move, with one finding')[1], when).map(({ sentence }) => sentence.zh)).toEqual([
     'A（副镇长）与B（镇长）是亲属，有直接上下级领导关系，应当回避。《公务员法》第七十四条',
   ])
 })

@@ -1,4 +1,4 @@
-/** 选拔任用: the decision of a committee, and the days of an appointment. With moves.ts this is the door `#rules/appointment`, which only the intranet enters. */
+/** Appointments 选拔任用: the committee's vote and the deadlines. Entry point `#rules/appointment`, for the intranet only. */
 import '../intranet.ts'
 import { addWorkingDays } from '../calendar.ts'
 import { said } from '../cite.ts'
@@ -9,16 +9,16 @@ import { count, type LocalizedText, type RuleContext } from '../rule.ts'
 
 export { type Finding, findingsOf, type Holder, kinInLine, type Move, type Seat } from './moves.ts'
 
-/** Whoever stands aside is one of the `members`, and gives no vote: they are not counted as present. */
+/** A recused member is included in `members`, but casts no vote and does not count as present. */
 export interface Votes {
   members: number
   agree: number
   disagree: number
-  /** 缓议. */
+  /** Votes to defer 缓议. */
   defer: number
 }
 
-/** What has not passed is put off as long as those who want to wait could still carry it. */
+/** Evaluates the vote. A motion that does not pass is deferred if the votes to defer would be enough to pass it. */
 export function decisionOn(
   { members, agree, disagree, defer }: Votes,
   when: RuleContext,
@@ -35,7 +35,10 @@ export function decisionOn(
   return { outcome, sentence }
 }
 
-/** Last day on which a recommendation holds. @param at the county */
+/**
+ * Returns the last day on which a recommendation is valid.
+ * @param at the county code
+ */
 export function recommendedUntil(on: string, at: string): Deadline {
   const years = count('CADRE-RECOMMEND-VALID', 'years', { on, at })
   const day = addDays(addYears(on, years), -1)
@@ -47,7 +50,7 @@ export function recommendedUntil(on: string, at: string): Deadline {
 
 export const noticeDays = (on: string, at: string): number => count('CADRE-PUBLICITY', 'workingDays', { on, at })
 
-/** Last day of a public notice. The day on which it goes up is no whole day, and does not count. */
+/** Returns the last day of a public notice. The day of publication is a partial day and does not count. */
 export function noticeUntil(on: string, at: string): Deadline {
   const days = noticeDays(on, at)
   const day = addWorkingDays(on, days, at)
@@ -57,7 +60,7 @@ export function noticeUntil(on: string, at: string): Deadline {
   })
 }
 
-/** Last day of the probation in an office that was taken on this day. */
+/** Returns the last day of probation for an office taken up on `on`. */
 export function onTrialUntil(on: string, at: string): Deadline {
   const years = count('CADRE-PROBATION', 'years', { on, at })
   const day = addDays(addYears(on, years), -1)

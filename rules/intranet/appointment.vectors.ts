@@ -1,7 +1,10 @@
-/** Appointments, worked out by hand from 公务员法 Art.43, 64, 74, 75 and 干部任用条例. The door of the intranet's tests alone: no page of the extranet has them. */
+/**
+ * Test vectors for appointments, derived from 公务员法 Art.43, 64, 74, 75 and 干部任用条例. Only intranet tests import them; no extranet
+ * page may.
+ */
 import type { Finding, Holder, Seat } from './moves.ts'
 
-/** Members; two thirds of them, rounded up; more than half of them. Includes the sizes of standing committees. */
+/** Members, quorum (two thirds, rounded up) and votes needed (more than half). Includes the sizes of standing committees. */
 export const quorums = [
   [3, 2, 2],
   [5, 4, 3],
@@ -15,29 +18,29 @@ export const quorums = [
   [13, 9, 7],
 ] as const
 
-/** Members, 同意, 不同意, 缓议. */
+/** Members, 同意, 不同意, 缓议, and the expected outcome. */
 export const votes = [
   [11, 11, 0, 0, 'PASSED'],
   [11, 6, 2, 0, 'PASSED'],
-  // All seven who came agree, and they are more than half; but eight must come.
+  // Seven votes in favour are a majority, but the quorum is eight.
   [11, 7, 0, 0, 'INVALID'],
   // More than half of those present, not of all.
   [11, 5, 3, 0, 'REJECTED'],
   [11, 5, 2, 1, 'DEFERRED'],
   [11, 2, 6, 3, 'REJECTED'],
   [11, 0, 0, 8, 'DEFERRED'],
-  // Exactly half is not more than half; exactly two thirds are two thirds.
+  // Exactly half is not a majority, but exactly two thirds is a quorum.
   [12, 6, 6, 0, 'REJECTED'],
   [12, 7, 1, 0, 'PASSED'],
-  // Nine members, of whom two are away and two stand aside.
+  // Nine members, of whom two are absent and two are recused.
   [9, 5, 0, 0, 'INVALID'],
 ] as const
 
-/** What begins, its first day and its last. */
+/** The kind of period, its start date and its last day. */
 export const days = [
   ['recommended', '2026-03-10', '2027-03-09'],
   ['recommended', '2027-03-01', '2028-02-29'],
-  // Monday to Monday; from a Friday; from a Sunday; over 清明, 4 to 6 April; over 国庆, 1 to 7 October, with Saturday the 10th a day of work.
+  // From a Monday; from a Friday; from a Sunday; across 清明 (4–6 April); across 国庆 (1–7 October; Saturday the 10th is a working day).
   ['notice', '2026-03-02', '2026-03-09'],
   ['notice', '2026-03-06', '2026-03-13'],
   ['notice', '2026-03-08', '2026-03-13'],
@@ -82,7 +85,7 @@ export const seats: readonly Seat[] = [
 /** The day of all moves. */
 export const movedOn = '2026-06-15'
 
-/** Somebody who holds this seat since 2015, or since another day. */
+/** Builds a person who has held this seat since `from`. */
 const who = (id: string, seatId: string, more: Partial<Holder> = {}, from = '2015-01-01'): Holder => ({
   id,
   name: id,
@@ -99,7 +102,7 @@ const former = (until: string) => ({
   ],
 })
 
-/** Moves are written `A 局长`; `A +局长` keeps what is held, `A -` only leaves. */
+/** Notation: `A 局长` moves A to 局长, `A +局长` adds a concurrent office, and `A -` leaves without a new office. */
 export const moves: readonly (readonly [
   name: string,
   holders: readonly Holder[],
@@ -107,18 +110,18 @@ export const moves: readonly (readonly [
   gives: readonly Finding['kind'][],
 ])[] = [
   ['to a vacant place', [who('A', '副局长')], ['A 局长'], []],
-  ['to one that is taken', [who('A', '副局长'), who('B', '局长')], ['A 局长'], ['FULL']],
+  ['to an occupied position', [who('A', '副局长'), who('B', '局长')], ['A 局长'], ['FULL']],
   ['the second of two places', [who('A', '副镇长'), who('B', '副局长')], ['A 副局长'], []],
-  ['a third of two', [who('A', '副镇长'), who('B', '副局长'), who('C', '副局长')], ['A 副局长'], ['FULL']],
+  ['a third holder for two places', [who('A', '副镇长'), who('B', '副局长'), who('C', '副局长')], ['A 副局长'], ['FULL']],
   ['two for the last place', [who('A', '副镇长'), who('B', '副局长')], ['A 局长', 'B 局长'], ['FULL', 'FULL']],
   ['a chain', [who('A', '副局长'), who('B', '局长'), who('C', '预算股长')], ['A 局长', 'C 副局长', 'B 镇长'], []],
   ['a swap', [who('A', '局长'), who('B', '镇长')], ['A 镇长', 'B 局长'], []],
-  ['whoever takes a second office leaves no room', [who('A', '副局长'), who('B', '局长')], ['B +镇长', 'A 局长'], ['FULL']],
-  ['after somebody who leaves', [who('A', '副局长'), who('B', '局长')], ['B -', 'A 局长'], []],
-  ['to one that is abolished', [who('A', '副镇长')], ['A 总师'], ['ABOLISHED']],
-  ['to one’s own', [who('A', '局长')], ['A 局长'], ['HELD']],
+  ['a concurrent office creates no vacancy', [who('A', '副局长'), who('B', '局长')], ['B +镇长', 'A 局长'], ['FULL']],
+  ['replacing a holder who leaves', [who('A', '副局长'), who('B', '局长')], ['B -', 'A 局长'], []],
+  ['to an abolished position', [who('A', '副镇长')], ['A 总师'], ['ABOLISHED']],
+  ['to a position already held', [who('A', '局长')], ['A 局长'], ['HELD']],
   ['a wife as her husband’s deputy', [who('A', '副镇长', kin), who('B', '局长')], ['A 副局长'], ['ABOVE']],
-  ['only the other’s file says so', [who('A', '副镇长'), who('B', '局长', { kin: ['A'] })], ['A 副局长'], ['ABOVE']],
+  ['kinship recorded only in the relative’s file', [who('A', '副镇长'), who('B', '局长', { kin: ['A'] })], ['A 副局长'], ['ABOVE']],
   ['a father above his son', [who('A', '镇长', kin), who('B', '副局长')], ['A 局长'], ['ABOVE']],
   ['the chief, and a section under his deputy', [who('A', '镇长', kin), who('B', '预算股长')], ['A 局长'], ['ABOVE']],
   ['a deputy, and a section under the chief', [who('A', '副镇长', kin), who('B', '农业股长')], ['A 副局长'], ['ABOVE']],
@@ -133,20 +136,20 @@ export const moves: readonly (readonly [
   ['chiefs of two bureaus', [who('A', '镇长', kin), who('B', '林业局长')], ['A 局长'], []],
   ['a bureau under a kinsman in the government', [who('A', '镇长', kin), who('B', '副县长')], ['A 局长'], ['ABOVE']],
   ['the kinsman leaves in the same chain', [who('A', '副镇长', kin), who('B', '局长')], ['A 副局长', 'B 林业局长'], []],
-  ['both arrive, and it is said once', [who('A', '副镇长', kin), who('B', '镇长')], ['A 副局长', 'B 局长'], ['ABOVE']],
+  ['two relatives move, with one finding', [who('A', '副镇长', kin), who('B', '镇长')], ['A 副局长', 'B 局长'], ['ABOVE']],
   ['head of one’s own township', [who('A', '局长', { home: '云南金平勐拉' })], ['A 镇长'], ['REGION']],
-  ['deputy there', [who('A', '副局长', { home: '云南金平勐拉' })], ['A 副镇长'], []],
+  ['deputy head of one’s own township', [who('A', '副局长', { home: '云南金平勐拉' })], ['A 副镇长'], []],
   ['head of another township of one’s county', [who('A', '局长', { home: '云南金平' })], ['A 镇长'], []],
   ['two years as deputy to the day', [who('A', '副局长', {}, '2024-06-15')], ['A 局长'], ['EARLY']],
-  ['one day short', [who('A', '副局长', {}, '2024-06-16')], ['A 局长'], ['YEARS', 'EARLY']],
+  ['one day short of two years as deputy', [who('A', '副局长', {}, '2024-06-16')], ['A 局长'], ['YEARS', 'EARLY']],
   ['three years as chief to the day', [who('A', '局长', {}, '2023-06-15')], ['A 副县长'], []],
-  ['one day short of them', [who('A', '局长', {}, '2023-06-16')], ['A 副县长'], ['YEARS', 'EARLY']],
+  ['one day short of three years as chief', [who('A', '局长', {}, '2023-06-16')], ['A 副县长'], ['YEARS', 'EARLY']],
   ['a clerk of two years', [who('A', '预算员', {}, '2024-01-01')], ['A 副镇长'], ['YEARS']],
   ['a level is skipped', [who('A', '预算股长')], ['A 镇长'], ['SKIPS']],
   ['the last day of a sanction', [who('A', '副局长', { sanctionUntil: '2026-06-15' })], ['A 局长'], ['SANCTION']],
-  ['the day after', [who('A', '副局长', { sanctionUntil: '2026-06-14' })], ['A 局长'], []],
-  ['sideways under a sanction', [who('A', '副局长', { sanctionUntil: '2027-01-01' })], ['A 副镇长'], []],
+  ['the day after a sanction ends', [who('A', '副局长', { sanctionUntil: '2026-06-14' })], ['A 局长'], []],
+  ['at the same level during a sanction', [who('A', '副局长', { sanctionUntil: '2027-01-01' })], ['A 副镇长'], []],
   ['on probation', [who('A', '副局长', { trialUntil: '2026-12-31' }, '2026-01-01')], ['A 局长'], ['ON_TRIAL', 'YEARS', 'EARLY']],
-  ['back after ten years in it', [who('A', '镇长', former('2019-12-31'))], ['A 局长'], ['SERVED']],
-  ['back after a day less', [who('A', '镇长', former('2019-12-30'))], ['A 局长'], []],
+  ['back to an office held for ten years', [who('A', '镇长', former('2019-12-31'))], ['A 局长'], ['SERVED']],
+  ['back to an office held one day short of ten years', [who('A', '镇长', former('2019-12-30'))], ['A 局长'], []],
 ]

@@ -1,8 +1,11 @@
-/** 职级职数: how many of a unit may hold which grades. The law says “no more than” and nothing of fractions, so each line is rounded down, and a share of it again. */
+/**
+ * Grade quotas 职级职数: how many staff of a unit may hold each grade. The law says “no more than” and does not mention fractions, so each
+ * quota and sub-quota is rounded down.
+ */
 import type { Grade } from './gradeNames.ts'
 import { rule, type LocalizedText, type RuleContext } from '../rule.ts'
 
-/** Townships count as their county does. */
+/** Townships use the county tier. */
 export type Tier = 'PROVINCE' | 'PREFECTURE' | 'COUNTY'
 
 interface QuotaLine {
@@ -10,7 +13,7 @@ interface QuotaLine {
   grades: readonly Grade[]
   most: number
   held: number
-  /** 47×10%＝4.7，取4 */
+  /** The calculation: 47×10%＝4.7，取4 */
   sum: LocalizedText
   ruleId: string
 }
@@ -54,7 +57,7 @@ const shares: Record<Tier, readonly Share[]> = {
   ],
 }
 
-/** A share that a rule states, of so many, rounded down. In whole numbers: 0.29 × 100 is not 29 to a computer. */
+/** Applies a rule's percentage to a total and rounds down. Uses integers, because 0.29 × 100 is below 29 in floating point. */
 export function shareOf(whole: number, ruleId: string, name: string, when: RuleContext): { most: number; sum: LocalizedText } {
   const parts = Math.round(Number(rule(ruleId, when).params[name]) * 10_000)
   const exact = (whole * parts) / 10_000
@@ -63,7 +66,11 @@ export function shareOf(whole: number, ruleId: string, name: string, when: RuleC
   return { most, sum: most === exact ? { zh, en } : { zh: `${zh}，取${most}`, en: `${en}, so ${most}` } }
 }
 
-/** @param positions 综合管理类职位数 @param held the grade of each who holds one there */
+/**
+ * Calculates a unit's quotas and their use.
+ * @param positions 综合管理类职位数
+ * @param held one grade per graded person in the unit
+ */
 export function quotaOf(tier: Tier, positions: number, held: readonly Grade[], when: RuleContext): QuotaLine[] {
   const lines: QuotaLine[] = []
   for (const [group, ruleId, name, ofLast] of shares[tier]) {
@@ -74,7 +81,10 @@ export function quotaOf(tier: Tier, positions: number, held: readonly Grade[], w
   return lines
 }
 
-/** Is there room for one more in this grade? A line in which they stand already is not asked. @param now their grade, if they have one */
+/**
+ * Checks whether the quotas allow one more person in grade `to`. Skips quotas in which the person already counts.
+ * @param now the current grade, if any
+ */
 export function roomFor(lines: readonly QuotaLine[], now: Grade | null, to: Grade): { met: boolean; sentence: LocalizedText } {
   const touched = lines.filter(({ grades }) => grades.includes(to))
   if (touched.length === 0 && !/^(CLERK|PRINCIPAL)/.test(to))

@@ -1,30 +1,33 @@
-/** The vectors of grades stand apart from vectors.test.ts, which is bundled for a browser: nothing of them is for the extranet. */
+/** These vectors are separate from vectors.test.ts, which is bundled for a browser, because they must stay out of the extranet. */
 import { expect, test } from 'vitest'
 import { excellentCap, type Grade, prospectOf, quotaOf, recruitUntil, retirementOf, roomFor, sanctionUntil } from './grades.ts'
 import { askedOn, caps, careerOf, promotions, quotas, retirements, rooms } from './grades.vectors.ts'
 
 const when = { on: askedOn, at: '532530' }
 
-test.each(promotions.map((vector) => [vector] as const))('a promotion: %j', ([held, years, to, from, heldUntil]) => {
-  expect(prospectOf(careerOf(held, years, heldUntil), askedOn)).toMatchObject({ to, from })
-})
+test.each(promotions.map((vector) => [vector] as const))(
+  'next grade and earliest promotion date for %j',
+  ([held, years, to, from, heldUntil]) => {
+    expect(prospectOf(careerOf(held, years, heldUntil), askedOn)).toMatchObject({ to, from })
+  },
+)
 
-test.each(quotas)('a unit of the %s with %i positions', (tier, positions, most) => {
+test.each(quotas)('grade quotas of a %s unit with %i positions', (tier, positions, most) => {
   expect(quotaOf(tier, positions, [], when).map((line) => line.most)).toEqual(most)
 })
 
-test.each(rooms)('with %j, from %s to %s: %s', (held, now, to, met) => {
+test.each(rooms)('with holders %j, a move from %s to %s fits the quota: %s', (held, now, to, met) => {
   const all = Object.entries(held).flatMap(([grade, n]) => Array.from({ length: n }, () => grade as Grade))
   expect(roomFor(quotaOf('COUNTY', 10, all, when), now, to).met).toBe(met)
 })
 
-test.each(caps)('of %i assessed %i are excellent, or %i with approval', (assessed, ...most) => {
+test.each(caps)('of %i assessed, at most %i are excellent, or %i with approval', (assessed, ...most) => {
   expect([false, true].map((approved) => excellentCap(assessed, approved, when).most)).toEqual(most)
 })
 
 test.each(retirements)('born on %s, a %s retires in %s', (bornOn, who, month) => expect(retirementOf(bornOn, who).month).toBe(month))
 
-test('probation and sanctions end on the eve of their anniversary', () => {
+test('probation and sanctions end the day before the same date of the final month', () => {
   expect(recruitUntil('2026-08-01', when.at)).toBe('2027-07-31')
   expect((['警告', '记过', '记大过', '降级撤职'] as const).map((name) => sanctionUntil(name, '2026-03-01'))).toEqual([
     '2026-08-31',
@@ -34,7 +37,7 @@ test('probation and sanctions end on the eve of their anniversary', () => {
   ])
 })
 
-test('each result says its sum', () => {
+test('each result explains its calculation', () => {
   expect(prospectOf(careerOf('CLERK_1 2022-03-10', 'ENCCC', '2024-10-31'), askedOn).lines.map(({ zh }) => zh)).toEqual([
     '2022年3月10日起任一级科员或相当层次职务，晋升四级主任科员须满2年。《公务员职务与职级并行规定》第十八条',
     '2022年度优秀，缩短6个月',

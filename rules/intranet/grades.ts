@@ -1,6 +1,6 @@
 /**
- * 职级, the twelve grades of civil servants: from which day somebody may be promoted, and how the years were counted. The years are a least, never a claim.
- * With gradeQuota.ts and service.ts this is the door `#rules/grades`, which only the intranet enters.
+ * The twelve civil-service grades 职级: calculates the earliest promotion date and explains it. The required years are a minimum and give
+ * no right to promotion. Entry point `#rules/grades`, for the intranet only.
  */
 import '../intranet.ts'
 import { said } from '../cite.ts'
@@ -17,7 +17,7 @@ export type Outcome = 'EXCELLENT' | 'COMPETENT' | 'BASIC' | 'UNFIT' | 'UNDETERMI
 
 const ladder = Object.keys(grades) as Grade[]
 
-/** The lowest grade that a leading office stands for. Source: 职务与职级并行规定, as Art.18 pairs them. */
+/** The lowest grade equivalent to each leadership level. Source: 职务与职级并行规定 Art.18. */
 const ofLevel: Readonly<Record<string, Grade>> = {
   BUREAU_CHIEF: 'INSPECTOR_1',
   BUREAU_DEPUTY: 'INSPECTOR_2',
@@ -28,24 +28,24 @@ const ofLevel: Readonly<Record<string, Grade>> = {
 }
 
 export interface Career {
-  /** Grades and levels of leading offices that count today, each with its first day. */
+  /** Current grades and leadership levels, each with its start date. */
   held: readonly { what: string; since: string }[]
-  /** Of the yearly assessments, by year. */
+  /** Annual assessment results, by year. */
   outcomes: Readonly<Record<number, Outcome>>
-  /** Sanctions and probation, each with its last day. */
+  /** Periods that block promotion (sanctions and probation), each with its last day. */
   holds: readonly { words: LocalizedText; until: string }[]
 }
 
 export interface Prospect {
-  /** Null at the top, and where no grade is on record. */
+  /** The next grade. Null at the highest grade, or if no grade is recorded. */
   to: Grade | null
-  /** The first day; null while something must be done first, which the last line says. */
+  /** The earliest promotion date. Null if promotion is blocked; the last line gives the reason. */
   from: string | null
-  /** The sum, line by line. */
+  /** The explanation, line by line. */
   lines: LocalizedText[]
 }
 
-/** The highest of what is held, since the first day of whatever stands for it. */
+/** Returns the highest current grade (as an index in `ladder`) and the earliest start date of it or an equivalent office. */
 function standingOf({ held }: Career): { place: number; since: string } | undefined {
   const places = held.map(({ what, since }) => ({ place: ladder.indexOf(ofLevel[what] ?? (what as Grade)), since }))
   return places.filter(({ place }) => place >= 0).toSorted((a, b) => a.place - b.place || a.since.localeCompare(b.since))[0]
@@ -55,8 +55,10 @@ const newYear = (year: number) => `${year}-01-01`
 const later = (a: string, b: string) => (a > b ? a : b)
 
 /**
- * The day on which the years are full. Where the law is silent: the outcome of the first year counts for whoever began by 1 July; a first year that does not
- * count takes only its own rest; 优秀 shortens nothing before its year is over.
+ * Calculates when the required years are complete. The law leaves three points open, which are decided here:
+ * - The first year's result counts if the person started by 1 July.
+ * - If the first year is excluded, counting starts on the next 1 January.
+ * - 优秀 shortens the period only after its year has ended.
  */
 function countYears(since: string, years: number, outcomes: Career['outcomes']) {
   const shorter = count('CS-GRADE-COUNT', 'months', nationalDefault)
@@ -82,7 +84,7 @@ function countYears(since: string, years: number, outcomes: Career['outcomes']) 
   return { day: full(), lines, missing }
 }
 
-/** To which grade somebody may be promoted, and from when. Years that are not over on `today` are taken to be 称职. */
+/** Returns the next grade and the earliest promotion date. Years that have not ended by `today` are assumed to be 称职. */
 export function prospectOf(career: Career, today: string): Prospect {
   const standing = standingOf(career)
   if (standing === undefined) return { to: null, from: null, lines: [{ zh: '还没有确定职级', en: 'No grade is on record yet' }] }

@@ -1,16 +1,22 @@
-/** Grades, quotas, the cap on 优秀 and retirement, worked out by hand from the law before they were run. A month that lacks the day ends on its last. */
+/**
+ * Test vectors for grades, quotas, the cap on 优秀 and retirement, derived from the law independently of the code. Dates clamp to the end
+ * of a shorter month.
+ */
 import type { Career, Grade, Outcome, Tier } from './grades.ts'
 
 const letters: Record<string, Outcome> = { E: 'EXCELLENT', C: 'COMPETENT', B: 'BASIC', U: 'UNFIT', N: 'UNDETERMINED' }
 
-/** @param held `CLERK_1 2024-03-10`, several with commas @param years a letter for each year from 2022 on, `-` for none */
+/**
+ * @param held comma-separated entries such as `CLERK_1 2024-03-10`
+ * @param years one result letter per year from 2022, or `-` for none
+ */
 export const careerOf = (held: string, years: string, heldUntil?: string): Career => ({
   held: held.split(', ').map((each) => ({ what: each.slice(0, -11), since: each.slice(-10) })),
   outcomes: Object.fromEntries(years.split('').flatMap((letter, n) => (letters[letter] ? [[2022 + n, letters[letter]]] : []))),
   holds: heldUntil === undefined ? [] : [{ words: { zh: '处分期', en: 'A sanction' }, until: heldUntil }],
 })
 
-/** The day on which all are asked. */
+/** The current date for all vectors. */
 export const askedOn = '2027-03-01'
 
 export const promotions: readonly (readonly [held: string, years: string, to: Grade | null, from: string | null, heldUntil?: string])[] = [
@@ -32,7 +38,7 @@ export const promotions: readonly (readonly [held: string, years: string, to: Gr
   ['INSPECTOR_2 2022-03-10', 'CCCCC', 'INSPECTOR_1', '2026-03-10'],
   ['BUREAU_DEPUTY 2022-03-10', 'CCCCC', 'INSPECTOR_1', '2026-03-10'],
   ['INSPECTOR_1 2022-03-10', 'CCCCC', null, null],
-  // Office and grade together: the higher counts, and of two that are equal the earlier.
+  // With both an office and a grade, the higher counts. If they are equal, the earlier start counts.
   ['PRINCIPAL_4 2022-05-01, TOWNSHIP_DEPUTY 2023-09-01', 'CCCCC', 'PRINCIPAL_3', '2024-05-01'],
   ['PRINCIPAL_3 2024-06-01, TOWNSHIP_DEPUTY 2022-01-01', 'CCCCC', 'PRINCIPAL_2', '2026-06-01'],
   ['PRINCIPAL_3 2022-06-01, TOWNSHIP_CHIEF 2023-04-15', 'CCCCC', 'PRINCIPAL_1', '2025-04-15'],
@@ -41,7 +47,7 @@ export const promotions: readonly (readonly [held: string, years: string, to: Gr
   ['RESEARCHER_1 2024-02-29', '--CCC', 'INSPECTOR_2', '2028-02-29'],
   ['CLERK_1 2024-02-29', '--ECC', 'PRINCIPAL_4', '2025-08-29'],
   ['CLERK_1 2022-08-31', 'CECCC', 'PRINCIPAL_4', '2024-02-29'],
-  // 优秀: half a year each, never before its year is over, and only of a year that was mostly spent in the grade.
+  // Each 优秀 saves six months, but only after its year has ended and if most of that year was spent in the grade.
   ['CLERK_1 2022-03-10', 'ECCCC', 'PRINCIPAL_4', '2023-09-10'],
   ['CLERK_1 2022-03-10', 'CECCC', 'PRINCIPAL_4', '2024-01-01'],
   ['CLERK_1 2022-03-10', 'EECCC', 'PRINCIPAL_4', '2023-09-10'],
@@ -50,7 +56,7 @@ export const promotions: readonly (readonly [held: string, years: string, to: Gr
   ['CLERK_1 2023-03-10', 'ECCCC', 'PRINCIPAL_4', '2025-03-10'],
   ['RESEARCHER_1 2022-03-10', 'EECCC', 'INSPECTOR_2', '2025-03-10'],
   ['RESEARCHER_1 2022-01-01', 'EEECC', 'INSPECTOR_2', '2025-01-01'],
-  // Years that do not count; after 基本称职 the next year is closed too.
+  // Excluded years. 基本称职 also blocks promotion in the following year.
   ['CLERK_1 2022-03-10', 'CNCCC', 'PRINCIPAL_4', '2025-03-10'],
   ['CLERK_1 2022-03-10', 'CBCCC', 'PRINCIPAL_4', '2025-03-10'],
   ['CLERK_1 2022-09-01', 'NCCCC', 'PRINCIPAL_4', '2025-01-01'],
@@ -58,13 +64,13 @@ export const promotions: readonly (readonly [held: string, years: string, to: Gr
   ['CLERK_1 2022-03-10', 'CNNCC', 'PRINCIPAL_4', '2026-03-10'],
   ['CLERK_1 2022-03-10', 'ENCCC', 'PRINCIPAL_4', '2024-09-10'],
   ['CLERK_1 2022-03-10', 'CCCCB', 'PRINCIPAL_4', '2028-01-01'],
-  // 不称职 until they have gone down; an assessment that is missing; a year that is not over.
+  // 不称职 before and after demotion; a missing assessment; a year that has not ended.
   ['CLERK_1 2022-03-10', 'CUCCC', 'PRINCIPAL_4', null],
   ['CLERK_2 2024-02-01', 'CUCCC', 'CLERK_1', '2026-02-01'],
   ['CLERK_1 2022-03-10', 'C-CCC', 'PRINCIPAL_4', null],
   ['CLERK_1 2022-09-01', '-CCCC', 'PRINCIPAL_4', '2024-09-01'],
   ['CLERK_1 2026-03-10', '----C', 'PRINCIPAL_4', '2028-03-10'],
-  // A sanction that ends after the years are full, on that day, and before.
+  // A sanction that ends after, on and before the day when the years are complete.
   ['CLERK_1 2022-03-10', 'CCCCC', 'PRINCIPAL_4', '2024-08-15', '2024-08-14'],
   ['CLERK_1 2022-03-10', 'CCCCC', 'PRINCIPAL_4', '2024-03-11', '2024-03-10'],
   ['CLERK_1 2022-03-10', 'CCCCC', 'PRINCIPAL_4', '2024-03-10', '2024-03-09'],
@@ -88,7 +94,7 @@ export const quotas: readonly (readonly [Tier, positions: number, most: number[]
   ['PROVINCE', 80, [4, 1, 36]],
 ]
 
-/** In a county's unit of ten positions: 1 researcher of the third or fourth grade, 6 principal clerks, 3 of them of the first two grades. */
+/** A county unit with ten positions allows 1 researcher of grade three or four, and 6 principal clerks, 3 of them in the top two grades. */
 export const rooms: readonly (readonly [held: Partial<Record<Grade, number>>, now: Grade | null, to: Grade, met: boolean])[] = [
   [{ PRINCIPAL_4: 5 }, 'CLERK_1', 'PRINCIPAL_4', true],
   [{ PRINCIPAL_4: 6 }, 'CLERK_1', 'PRINCIPAL_4', false],

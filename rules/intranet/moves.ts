@@ -1,25 +1,25 @@
-/** "If A moves to B": what speaks against one move or a chain of them. A chain is judged by how things stand when all of it is done. */
+/** Checks proposed personnel moves against the appointment rules. A chain of moves is checked by its final state. */
 import { said } from '../cite.ts'
 import { addDays, addYears, daysFrom } from '../dates.ts'
 import { dated } from '../deadlines.ts'
 import { count, type LocalizedText, type RuleContext } from '../rule.ts'
 
-/** A position as the law sees it. */
+/** The legally relevant facts of a position. */
 export interface Seat {
   id: string
   unitId: string
-  /** With its unit: 县财政局副局长. */
+  /** Includes the unit: 县财政局副局长. */
   name: string
-  /** 0: below the leading levels; 1 乡科级副职, 2 乡科级正职, 3 县处级副职 and so on. */
+  /** Leadership level: 0 none, 1 乡科级副职, 2 乡科级正职, 3 县处级副职 and so on. */
   rung: number
-  /** 职数. */
+  /** Maximum number of holders 职数. */
   places: number
   reportsTo: string | null
-  /** One of those who lead the unit. */
+  /** Belongs to the unit's leadership. */
   leads: boolean
-  /** Organisation, personnel, discipline, supervision, audit or finance. */
+  /** A sensitive position: organisation, personnel, discipline, supervision, audit or finance. */
   guarded: boolean
-  /** The area whose natives do not hold it; null where there is none. */
+  /** People from this area must not hold the position. Null if unrestricted. */
   region: string | null
   abolished: boolean
 }
@@ -27,26 +27,26 @@ export interface Seat {
 export interface Holder {
   id: string
   name: string
-  /** Offices held, also former ones and those elsewhere, which have no seat here. `until` is the last day. */
+  /** Current and former offices. `seatId` is null for an office elsewhere. `until` is the last day. */
   offices: readonly { seatId: string | null; rung: number; from: string; until: string | null }[]
-  /** Those whom their own file names as near kin. It is enough that one of two names the other. */
+  /** Ids of the close relatives named in this person's file. A mention in either person's file is enough. */
   kin: readonly string[]
-  /** Where they come from, as their file says it. */
+  /** Place of origin, as written in the file. */
   home: string
-  /** Last days, where there are any. */
+  /** Last day of a sanction, if any. `trialUntil` is the last day of probation. */
   sanctionUntil?: string | undefined
   trialUntil?: string | undefined
 }
 
 export interface Move {
   holderId: string
-  /** Null: they only leave. */
+  /** Null if the person leaves without a new position. */
   seatId: string | null
-  /** 兼任: they keep what they hold. */
+  /** Concurrent office 兼任: the person keeps their current positions. */
   keeps?: boolean | undefined
 }
 
-/** What bars a move, what asks for an approval or a reason, and what is only worth knowing. */
+/** Severity and rule of each finding. `BARS` forbids the move, `ASKS` needs an approval or a reason, and `NOTE` only informs. */
 const kinds = {
   ABOLISHED: ['BARS', 'CADRE-PLACES'],
   HELD: ['BARS', 'CADRE-PLACES'],
@@ -85,15 +85,15 @@ const seatsHeld = (holder: Holder, seats: Seats, on: string): Seat[] =>
   running(holder, on).flatMap(({ seatId }) => seats.get(seatId ?? '') ?? [])
 const areKin = (a: Holder, b: Holder): boolean => a.id !== b.id && (a.kin.includes(b.id) || b.kin.includes(a.id))
 
-/** 班子: a deputy stands with the chief of the same tier. */
+/** Returns the seat that represents a leadership team 班子: the chief for a deputy of the same tier, otherwise the seat itself. */
 function teamOf(seat: Seat | undefined, seats: Seats): Seat | undefined {
   const above = seats.get(seat?.reportsTo ?? '')
   return seat !== undefined && above?.unitId === seat.unitId && seat.rung % 2 === 1 && above.rung === seat.rung + 1 ? above : seat
 }
 
 /**
- * Why kin do not hold these two. Chiefs and deputies of one tier all stand directly above chiefs and deputies of the next, and all of one team count as the
- * same leader. Source: 公务员法 Art.74 and how 公务员回避规定 reads its words.
+ * Returns why relatives must not hold these two seats, if they must not. All chiefs and deputies of a tier are direct superiors of the next
+ * tier, and a leadership team counts as one leader. Source: 公务员法 Art.74, as interpreted by 公务员回避规定.
  */
 function clashOf(a: Seat, b: Seat, seats: Seats): Found | undefined {
   const leaderOf = (seat: Seat | undefined) => teamOf(seats.get(seat?.reportsTo ?? ''), seats)
@@ -198,7 +198,10 @@ function terms(holder: Holder, to: Seat | undefined, leaves: readonly Seat[], wh
   ]
 }
 
-/** What speaks against these moves, in their order. What was wrong before and stays as it is is not among it. @param moves at most one of each holder */
+/**
+ * Lists the findings for these moves, in order. Existing violations that the moves do not affect are left out.
+ * @param moves at most one per holder
+ */
 export function findingsOf(all: readonly Seat[], holders: readonly Holder[], moves: readonly Move[], when: RuleContext): Finding[] {
   const seats = new Map(all.map((seat) => [seat.id, seat]))
   const after = new Map(
@@ -226,7 +229,7 @@ export function findingsOf(all: readonly Seat[], holders: readonly Holder[], mov
         `${to.name} has ${to.places} places and would have ${filled} holders, ${filled - to.places} too many`,
       ])
     for (const [other, theirs] of after) {
-      // Two who both move are told of once.
+      // If both relatives move, report their conflict only once.
       const told = moves.slice(0, n).find((move) => move.holderId === other.id)?.seatId
       if (areKin(holder, other))
         found.push(
@@ -249,7 +252,7 @@ export function findingsOf(all: readonly Seat[], holders: readonly Holder[], mov
   })
 }
 
-/** Kin who stand today where they must not, as two do who have married since. Each pair once. */
+/** Lists relatives whose current positions conflict, for example after a marriage. Each pair is checked once. */
 export function kinInLine(all: readonly Seat[], holders: readonly Holder[], when: RuleContext): Finding[] {
   const seats = new Map(all.map((seat) => [seat.id, seat]))
   return holders.flatMap((one, n) =>

@@ -1,18 +1,24 @@
-/** A civil servant's service from its first year to its last: probation, the yearly assessment, sanctions, retirement. */
+/** Civil-service rules for probation, annual assessment, sanctions and retirement. */
 import { said } from '../cite.ts'
 import { addDays, addMonths, addYears } from '../dates.ts'
 import { shareOf } from './gradeQuota.ts'
 import { count, nationalDefault, type LocalizedText, type RuleContext } from '../rule.ts'
 
-/** Last day of the probation of somebody who reported for work on this day. */
+/** Returns the last day of probation for a recruit who started work on `since`. */
 export const recruitUntil = (since: string, at: string): string =>
   addDays(addYears(since, count('CS-RECRUIT', 'probationYears', { on: since, at })), -1)
 
-/** Last day of a sanction that was given on this day. @param name as CS-SANCTION calls it */
+/**
+ * Returns the last day of a sanction imposed on `since`.
+ * @param name the parameter name in CS-SANCTION
+ */
 export const sanctionUntil = (name: '警告' | '记过' | '记大过' | '降级撤职', since: string): string =>
   addDays(addMonths(since, count('CS-SANCTION', name, nationalDefault)), -1)
 
-/** How many of those who are assessed may be 优秀. @param approved the higher share was agreed to */
+/**
+ * Returns how many of the assessed staff may be rated 优秀.
+ * @param approved the higher share was approved
+ */
 export function excellentCap(assessed: number, approved: boolean, when: RuleContext): { most: number; sentence: LocalizedText } {
   const { most, sum } = shareOf(assessed, 'CS-EXCELLENT', approved ? 'approvedMax' : 'max', when)
   const { sentence } = said('CS-EXCELLENT', when, {
@@ -22,7 +28,10 @@ export function excellentCap(assessed: number, approved: boolean, when: RuleCont
   return { most, sentence }
 }
 
-/** What follows from 不称职. @param again the year before was 不称职 too */
+/**
+ * Describes the consequence of a 不称职 rating.
+ * @param again the previous year was also 不称职
+ */
 export const unfitMeans = (again: boolean): LocalizedText =>
   said(
     'CS-UNFIT',
@@ -38,8 +47,8 @@ export const unfitMeans = (again: boolean): LocalizedText =>
 const monthsOf = (day: string) => Number(day.slice(0, 4)) * 12 + Number(day.slice(5, 7)) - 1
 
 /**
- * The month in which somebody reaches the legal age of retirement, YYYY-MM. They may ask to go earlier or later; that is not foreseen.
- * @param who `SENIOR_WOMAN`: in an office of 县处级 or above, who stays to sixty; the gradual delay leaves that rule as it is
+ * Returns the month (YYYY-MM) of the statutory retirement age. Voluntary early or late retirement is not covered.
+ * @param who `SENIOR_WOMAN` holds an office of 县处级 or above and retires at sixty; the gradual delay does not apply to her
  */
 export function retirementOf(bornOn: string, who: 'MAN' | 'WOMAN' | 'SENIOR_WOMAN'): { month: string; sentence: LocalizedText } {
   const id = who === 'SENIOR_WOMAN' ? 'CS-RETIRE-SENIOR' : 'CS-RETIRE'

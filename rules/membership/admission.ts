@@ -1,11 +1,11 @@
-/** 发展党员: the days that deadlines.ts does not have, and what a resolution about somebody says. Source: 发展党员工作细则 (2014). */
+/** Admission 发展党员: deadlines (see also deadlines.ts) and parsing of resolution titles. Source: 发展党员工作细则 (2014). */
 import { addWorkingDays } from '../calendar.ts'
 import { inChinese, said } from '../cite.ts'
 import { addDays, addMonths, addYears } from '../dates.ts'
 import { dated, type Deadline, deadline, probationEnds } from '../deadlines.ts'
 import { count, rule, type CitedVerdict, type RuleContext } from '../rule.ts'
 
-/** First day on which somebody may apply. */
+/** Returns the first day on which a person is old enough to apply. */
 export function adultFrom(bornOn: string, when: RuleContext): Deadline {
   const years = count('DEV-01', 'minAge', when)
   const day = addYears(bornOn, years)
@@ -15,13 +15,13 @@ export function adultFrom(bornOn: string, when: RuleContext): Deadline {
   })
 }
 
-/** From when the branch is reminded of an applicant who waits. No national rule makes anybody wait, so nothing is refused by it. */
+/** Returns when to remind the branch of a waiting applicant. No national rule requires a wait, so this date blocks nothing. */
 export function considerFrom(appliedOn: string, at: string): string {
   const [months = 0] = rule('DEV-03', { on: appliedOn, at }).params['localWaitMonths'] as number[]
   return addMonths(appliedOn, months)
 }
 
-/** The day of the `n`th half-yearly examination. Each is counted from the beginning, so a short February does not shorten the next. */
+/** Returns the date of the `n`th half-yearly examination. Each is counted from `since`, so a short February does not shift later ones. */
 export function examinationOn(since: string, n: number, at: string): Deadline {
   const when = { on: since, at }
   const months = count('DEV-06', 'reviewMonths', when)
@@ -32,14 +32,14 @@ export function examinationOn(since: string, n: number, at: string): Deadline {
   })
 }
 
-/** How many examinations have fallen due by a day. */
+/** Counts the examinations due by `day`. */
 export function examinationsBy(since: string, day: string, at: string): number {
   let n = 0
   while (examinationOn(since, n + 1, at).day <= day) n += 1
   return n
 }
 
-/** Was the course long enough? Either number will do. */
+/** Checks the length of the training course. Reaching either the days or the hours is enough. */
 export function isTrained(days: number, hours: number, when: RuleContext): CitedVerdict & { met: boolean } {
   const [leastDays, leastHours] = [count('DEV-11', 'minDays', when), count('DEV-11', 'orHours', when)]
   const met = days >= leastDays || hours >= leastHours
@@ -50,7 +50,7 @@ export function isTrained(days: number, hours: number, when: RuleContext): Cited
   return { met, ...said('DEV-11', when, sentence) }
 }
 
-/** First day for the meeting after a public notice; the day on which it went up does not count. @returns with the last day of the notice */
+/** Returns the earliest meeting date after a public notice, and the notice's last day (`until`). The day of posting does not count. */
 export function meetingAfterNotice(postedOn: string, at: string): Deadline & { until: string } {
   const when = { on: postedOn, at }
   const days = count('DEV-PUBLICITY', 'workingDays', when)
@@ -63,7 +63,10 @@ export function meetingAfterNotice(postedOn: string, at: string): Deadline & { u
   return { ...deadline('DEV-PUBLICITY', when, day, sentence), until }
 }
 
-/** Last day for the committee to approve an admission; with a special reason `atTheLatest`, and after that the branch begins again. */
+/**
+ * Returns the committee's deadline for approving an admission. A special reason extends it to `atTheLatest`; after that the branch must
+ * repeat the admission.
+ */
 export function approvalBy(admittedOn: string, at: string): Deadline & { atTheLatest: string } {
   const when = { on: admittedOn, at }
   const [months, special] = [count('DEV-17', 'months', when), count('DEV-17', 'specialMonths', when)]
@@ -75,7 +78,7 @@ export function approvalBy(admittedOn: string, at: string): Deadline & { atTheLa
   return { ...deadline('DEV-17', when, day, sentence), atTheLatest }
 }
 
-/** Last day for the committee to approve what the branch resolved at the end of a probation. */
+/** Returns the committee's deadline for approving the branch's resolution at the end of probation. */
 export function settlementBy(decidedOn: string, at: string): Deadline {
   const when = { on: decidedOn, at }
   const months = count('DEV-24', 'months', when)
@@ -86,7 +89,7 @@ export function settlementBy(decidedOn: string, at: string): Deadline {
   })
 }
 
-/** Last day of a probation that was extended by so many months. Whether that many are allowed says `probationExtendedUntil`. */
+/** Returns the last day of a probation extended by `months`. Use `probationExtendedUntil` to check the allowed range. */
 export function extendedTo(admittedOn: string, months: number, at: string): Deadline {
   const ends = probationEnds(admittedOn, at).day
   const day = addMonths(ends, months)
@@ -96,10 +99,13 @@ export function extendedTo(admittedOn: string, months: number, at: string): Dead
   })
 }
 
-/** What a meeting resolves about one person: steps 12 and 15, and the three ends of step 23. */
+/** A motion about one person: steps 12 and 15, and the three outcomes of step 23. */
 export type Motion = 'REVIEW' | 'ADMIT' | 'FULL' | 'EXTEND' | 'CANCEL'
 
-/** The item of the agenda. @param months of an extension */
+/**
+ * Formats a motion as an agenda item.
+ * @param months length of an extension
+ */
 export const motionInWords = (motion: Motion, name: string, months = 0): string =>
   ({
     REVIEW: `发展对象${name}审查合格，报党委预审`,
@@ -117,15 +123,15 @@ const motions: readonly (readonly [Motion, RegExp])[] = [
   ['REVIEW', /(发展对象|入党).*审查|审查.*(发展对象|入党|预审)/],
 ]
 
-/** Does this title propose not to do something, to undo it, or to do it only if? */
+/** Returns whether a resolution title is negative, revoking or conditional. */
 export const isAgainst = (title: string): boolean =>
   /不予|不同意|不再|不作|不宜|不除名|不退党|免予|暂缓|暂不|撤销|撤回|驳回|否决|否则/.test(title)
 
-/** What a resolution with this title proposes. Undefined for anything else, and for what proposes not to do it: its passing would say the opposite. */
+/** Detects the motion in a resolution title. Undefined for unrelated titles and for negative ones, where passing means the opposite. */
 export const motionIn = (title: string): Motion | undefined =>
   isAgainst(title) || /不按期|不能|不合格/.test(title) ? undefined : motions.find(([, words]) => words.test(title))?.[0]
 
-/** Which of these names a title holds. 王伟 is not named in 王伟东. */
+/** Returns the names that occur in a title. Longer names match first, so 王伟东 does not also count as 王伟 when both are listed. */
 export function namedIn(title: string, names: readonly string[]): string[] {
   let rest = title
   return [...new Set(names)]
@@ -137,7 +143,7 @@ export function namedIn(title: string, names: readonly string[]): string[] {
     })
 }
 
-/** The months that the title of an extension names. */
+/** Parses the number of months from the title of a probation extension. */
 export function monthsIn(title: string): number | undefined {
   const [words, n = '', unit, half] = [...title.matchAll(/半年|((?<!\d)\d{1,2}|[一二三四五六七八九十]+)(个月|年)(半)?/g)].at(-1) ?? []
   if (words === '半年') return 6

@@ -1,6 +1,6 @@
 /**
- * 发展党员, worked out by hand from the 细则: months and years are those of the calendar, and where a month has no such day its last counts (民法典 202).
- * Run by vectors.test.ts in Node and in a browser, and by the module's test through the server and onto paper.
+ * Test vectors for 发展党员, derived from the 细则. Periods are calendar months and years, clamped to the end of a shorter month (民法典
+ * 202). vectors.test.ts runs them in Node and in a browser; the admission module's test runs them through the API and the PDFs.
  */
 import { adultFrom, approvalBy } from './admission.ts'
 import { probationEnds, probationExtendedUntil, talkBy, targetFrom } from '../deadlines.ts'
@@ -20,13 +20,13 @@ const reckon = {
 }
 
 export const admissionDays: readonly (readonly [what: keyof typeof reckon, from: string, day: string])[] = [
-  // Born, and 18 years.
+  // Birth date + 18 years.
   ['adult', '2006-05-20', '2024-05-20'],
   ['adult', '2004-02-29', '2022-02-28'], // 2022 has no 29 February
-  ['adult', '2006-02-28', '2024-02-28'], // not the 29th, though there is one
+  ['adult', '2006-02-28', '2024-02-28'], // not the 29th, although 2024 is a leap year
   ['adult', '2006-03-01', '2024-03-01'],
   ['adult', '2005-12-31', '2023-12-31'],
-  // Applied, and one month.
+  // Application + one month.
   ['talk', '2025-01-31', '2025-02-28'],
   ['talk', '2024-01-31', '2024-02-29'],
   ['talk', '2024-01-30', '2024-02-29'],
@@ -34,13 +34,13 @@ export const admissionDays: readonly (readonly [what: keyof typeof reckon, from:
   ['talk', '2025-02-28', '2025-03-28'],
   ['talk', '2025-03-31', '2025-04-30'],
   ['talk', '2024-12-31', '2025-01-31'],
-  // Activist, and one year.
+  // Becoming an activist + one year.
   ['target', '2025-03-10', '2026-03-10'],
   ['target', '2024-02-29', '2025-02-28'],
   ['target', '2023-02-28', '2024-02-28'],
   ['target', '2023-03-01', '2024-03-01'], // 366 days; 365 would be 29 February
   ['target', '2024-12-31', '2025-12-31'],
-  // The meeting, and three months; for a special reason six.
+  // Admission meeting + three months, or six for a special reason.
   ['approval', '2024-11-30', '2025-02-28'],
   ['approval', '2023-11-30', '2024-02-29'],
   ['approval', '2025-01-31', '2025-04-30'],
@@ -49,15 +49,15 @@ export const admissionDays: readonly (readonly [what: keyof typeof reckon, from:
   ['special', '2023-08-31', '2024-02-29'],
   ['special', '2022-08-31', '2023-02-28'],
   ['special', '2025-01-31', '2025-07-31'],
-  // The meeting, and one year.
+  // Admission meeting + one year.
   ['probation', '2026-06-30', '2027-06-30'],
   ['probation', '2024-02-29', '2025-02-28'],
   ['probation', '2023-08-31', '2024-08-31'],
   ['probation', '2025-01-31', '2026-01-31'],
-  // The end of that year, and six to twelve months.
+  // End of probation + six to twelve months.
   ['shortest', '2026-06-30', '2027-12-30'],
   ['shortest', '2024-02-29', '2025-08-28'], // from 28 February 2025
-  ['shortest', '2022-08-31', '2024-02-29'], // 31 August 2023 and six months
+  ['shortest', '2022-08-31', '2024-02-29'], // 31 August 2023 + six months
   ['shortest', '2023-08-31', '2025-02-28'],
   ['longest', '2026-06-30', '2028-06-30'],
   ['longest', '2024-02-29', '2026-02-28'],
@@ -66,11 +66,11 @@ export const admissionDays: readonly (readonly [what: keyof typeof reckon, from:
 
 export const admissionDay = (what: keyof typeof reckon, from: string): string => reckon[what](from)
 
-/** Six have a vote: more than half is four, to be there and to agree. */
+/** Six members have a vote, so four must attend and four must agree. */
 export const admissionVotes: readonly (readonly [present: number, agree: number, written: number, passed: boolean])[] = [
-  [3, 3, 0, false], // half is enough for other meetings, not for this
+  [3, 3, 0, false], // half is a quorum for other meetings, but not for admission
   [3, 3, 3, false], // written opinions are votes, not attendance
-  [4, 3, 0, false], // most of those present, but 3×2 is not more than 6
+  [4, 3, 0, false], // a majority of those present, but 3×2 is not more than 6
   [4, 2, 1, false],
   [4, 4, 0, true],
   [4, 3, 1, true], // 3 + 1

@@ -1,8 +1,8 @@
-/** 差额: how many candidates an election of committee members needs at least. */
+/** Competitive elections 差额: the minimum number of candidates for committee seats. */
 import { said } from '../cite.ts'
 import { type CitedVerdict, rule, type RuleContext } from '../rule.ts'
 
-/** At least a fifth more than there are seats, rounded up, and at least one more. Whole numbers: the ratio is read as a share of 100. */
+/** Returns the seats plus a fifth, rounded up, and at least one extra. The ratio is converted to per cent to stay in integers. */
 export function leastCandidates(seats: number, when: RuleContext): { seats: number; need: number } & CitedVerdict {
   const { minRatio, minExtra } = rule('ELEC-SURPLUS', when).params
   const percent = Math.round(Number(minRatio) * 100)

@@ -1,5 +1,5 @@
 /**
- * 党费: what a member owes a month, which months are open, and what a payment covers. Money is whole 分, a month is `YYYY-MM`.
+ * Dues 党费: the monthly amount, unpaid months, and how a payment is allocated. Money is in integer 分; a month is `YYYY-MM`.
  * Source: 关于中国共产党党费收缴、使用和管理的规定 (2008).
  */
 import { said } from '../cite.ts'
@@ -8,7 +8,7 @@ import { count, rule, type CitedVerdict, type LocalizedText, type RuleContext } 
 
 interface Category extends LocalizedText {
   ruleId: string
-  /** What the rate is applied to, and the rule that states the rates. Without, the amount does not depend on income. */
+  /** The label of the income base, and the id of the rule with the rates. Absent if the amount does not depend on income. */
   base?: LocalizedText & { rates: string }
 }
 
@@ -45,18 +45,18 @@ const categories = {
 export type DuesCategory = keyof typeof categories
 export const duesCategories: Readonly<Record<DuesCategory, Category>> = categories
 
-/** 300001 → 3000.01. */
+/** Formats 分 as 元: 300001 → 3000.01. */
 export const inYuan = (fen: number): string =>
   `${fen < 0 ? '-' : ''}${Math.trunc(Math.abs(fen) / 100)}.${String(Math.abs(fen) % 100).padStart(2, '0')}`
 
-/** What was typed, as 分; undefined for what is no amount. A third decimal is refused, not rounded. */
+/** Parses an amount typed in 元 into 分. Returns undefined for invalid input, including a third decimal, which is never rounded. */
 export function fenOf(typed: string): number | undefined {
   const plain = typed.normalize('NFKC').replace('。', '.').trim()
   const [, yuan, part = ''] = /^(\d{1,9})(?:\.(\d{0,2}))?元?$/.exec(plain) ?? []
   return yuan === undefined ? undefined : Number(yuan) * 100 + Number(part.padEnd(2, '0'))
 }
 
-/** 壹仟零伍元贰角整, as receipts have it. Below a million million 元. Source: 支付结算办法, annex 1. */
+/** Formats 分 in the financial numerals used on receipts: 壹仟零伍元贰角整. Valid below 10^12 元. Source: 支付结算办法, annex 1. */
 export function inCapitals(fen: number): string {
   const digit = (n: number) => '零壹贰叁肆伍陆柒捌玖'.charAt(n)
   const [yuan, jiao, cents] = [Math.trunc(fen / 100), Math.trunc(fen / 10) % 10, fen % 10]
@@ -75,12 +75,12 @@ export function inCapitals(fen: number): string {
   return `${yuan > 0 ? `${whole}元` : ''}${tenths}${cents > 0 ? `${digit(cents)}分` : '整'}`
 }
 
-/** `n` months later, or earlier when negative. */
+/** Adds `n` months to a month; `n` may be negative. */
 export const monthAfter = (month: string, n = 1): string => addMonths(`${month}-01`, n).slice(0, 7)
 
 const english = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec']
 
-/** 2026年3月, 2026年3月至5月. */
+/** Formats a month or a range: 2026年3月, 2026年3月至5月. */
 export function monthsInWords(first: string, last = first): LocalizedText {
   const [year, month] = [first.slice(0, 4), Number(first.slice(5))]
   const one = { zh: `${year}年${month}月`, en: `${english[month - 1]} ${year}` }
@@ -89,7 +89,7 @@ export function monthsInWords(first: string, last = first): LocalizedText {
   return { zh: `${one.zh}至${last.startsWith(year) ? end.zh.slice(5) : end.zh}`, en: `${one.en} to ${end.en}` }
 }
 
-/** The least and the most of a farmer, and what those without income pay. */
+/** Returns a farmer's minimum and maximum dues, and the dues of members without income, in 分. */
 export function fixedDues(when: RuleContext): { least: number; most: number; withoutIncome: number } {
   const { farmer, student_etc: others } = rule('FEE-FARMER', when).params as { farmer: [number, number]; student_etc: number }
   return { least: Math.round(farmer[0] * 100), most: Math.round(farmer[1] * 100), withoutIncome: Math.round(others * 100) }
@@ -97,11 +97,11 @@ export function fixedDues(when: RuleContext): { least: number; most: number; wit
 
 export interface Declared {
   category: DuesCategory
-  /** The base; of a farmer the amount that was agreed; of those without income nothing. */
+  /** The income base. For a farmer it is the agreed dues amount; for members without income it is null. */
   fen: number | null
 }
 
-/** What is wrong with what was declared, if anything. */
+/** Returns a validation message if the declared amount is invalid for its category. */
 export function declaredAmiss({ category, fen }: Declared, when: RuleContext): LocalizedText | undefined {
   const { base } = duesCategories[category]
   const { least, most } = fixedDues(when)
@@ -119,11 +119,11 @@ export function declaredAmiss({ category, fen }: Declared, when: RuleContext): L
 
 export interface MonthlyDues extends CitedVerdict {
   monthly: number
-  /** Per cent of the whole base; null where the amount is fixed. */
+  /** The rate applied to the whole base; null for a fixed amount. */
   percent: number | null
 }
 
-/** The dues of one month. The rate of the bracket applies to the whole base, not to the part above its limit. */
+/** Calculates one month's dues. The bracket's rate applies to the whole base, unlike a marginal tax rate. */
 export function monthlyDues({ category, fen }: Declared, when: RuleContext): MonthlyDues {
   const { ruleId, base, ...who } = duesCategories[category]
   if (base === undefined) {
@@ -142,7 +142,7 @@ export function monthlyDues({ category, fen }: Declared, when: RuleContext): Mon
   const brackets = rule(base.rates, when).params.brackets as readonly { le?: number; pct: number }[]
   const place = brackets.findIndex(({ le }) => le === undefined || income <= le * 100)
   const [above, upTo, percent = 0] = [brackets[place - 1]?.le, brackets[place]?.le, brackets[place]?.pct]
-  // In ten-thousandths of a 分, so that no fraction is ever held.
+  // Calculate in ten-thousandths of a 分 to stay in integers.
   const exact = income * Math.round(percent * 100)
   const unit = count('FEE-ROUNDING', 'fen', when)
   const monthly = Math.floor((exact + unit * 5000) / (unit * 10_000)) * unit
@@ -162,20 +162,20 @@ export function monthlyDues({ category, fen }: Declared, when: RuleContext): Mon
   }
 }
 
-/** So much for this month. */
+/** An amount allocated to one month. */
 export interface MonthPart {
   month: string
   fen: number
 }
 
 export interface DuesFacts {
-  /** In the order in which they were written down: a later one holds from its first month on, whatever was said before. */
+  /** Assessments in the order recorded. A later one overrides all earlier ones from its first month on. */
   assessed: readonly { from: string; monthly: number }[]
-  /** 减免: no more than this in these months. */
+  /** Reductions 减免: the maximum monthly amount in these months. */
   relieved: readonly { from: string; until: string; monthly: number }[]
   /** The day of the admission meeting. */
   joinedOn: string
-  /** When the member had a home branch; `to` is the first day without. Before the first nothing is known, and the assessment decides. */
+  /** Periods with a home branch; `to` is exclusive. Before the first period there is no data, so the assessment alone decides. */
   stays: readonly { from: string; to: string | null }[]
   paid: readonly MonthPart[]
 }
@@ -186,7 +186,7 @@ export interface DuesMonth {
   paid: number
 }
 
-/** Every month that is owed or was paid, from the first that was assessed up to this one, and those that were paid ahead. */
+/** Lists the months owed or paid from the first assessment to `through`, plus later months paid in advance. */
 export function duesMonths({ assessed, relieved, joinedOn, stays, paid }: DuesFacts, through: string): DuesMonth[] {
   const sums = new Map<string, number>()
   for (const { month, fen } of paid) sums.set(month, (sums.get(month) ?? 0) + fen)
@@ -206,27 +206,27 @@ export function duesMonths({ assessed, relieved, joinedOn, stays, paid }: DuesFa
   return months
 }
 
-/** 党费交至: the last month up to which nothing is open; null when that is none. A month ahead counts once something was paid for it. */
+/** Returns 党费交至, the last month up to which all dues are paid, or null. A future month counts only if it has a payment. */
 export function paidThrough(months: readonly DuesMonth[], thisMonth: string): string | null {
   const open = months.findIndex(({ month, due, paid }) => paid < due || (month > thisMonth && paid === 0))
   return (open < 0 ? months : months.slice(0, open)).findLast(({ month, due }) => due > 0 || month <= thisMonth)?.month ?? null
 }
 
-/** The last month that may be paid today: a quarter at once. */
+/** Returns the last month that may be paid today. Members may pay a quarter at once. */
 export const lastMonthAhead = (when: RuleContext): string => monthAfter(when.on.slice(0, 7), count('FEE-TIMES', 'atOnce', when) - 1)
 
 export interface ToPay {
   fen: number
-  /** What it does to each month. Less than nothing: what was paid too much for that month is set off. */
+  /** The allocation by month. A negative amount uses that month's overpayment as credit. */
   parts: MonthPart[]
   sentence: LocalizedText
-  /** Why the branch has to say that it agrees: a month is older than what is paid late as a rule. */
+  /** Set if a month is past the usual limit for late payment. The branch must then approve, and this message says why. */
   late: LocalizedText | null
 }
 
 const sumOf = (parts: readonly MonthPart[]) => parts.reduce((sum, { fen }) => sum + fen, 0)
 
-/** What is to pay so that nothing is open up to this month. No month is passed over, and what was paid too much is set off first. */
+/** Calculates the payment that settles all months up to `until`. No month can be skipped, and overpayments are credited first. */
 export function toPay(months: readonly DuesMonth[], until: string, when: RuleContext): ToPay {
   const open = months.filter(({ month, due, paid }) => month <= until && paid < due)
   const owed = open.map(({ month, due, paid }) => ({ month, fen: due - paid }))
@@ -248,7 +248,7 @@ export function toPay(months: readonly DuesMonth[], until: string, when: RuleCon
   return { fen, parts: [...owed, ...setOff], sentence, late: lateAmong(open, when) }
 }
 
-/** Months that follow each other and lack the same amount. */
+/** Groups consecutive months with the same outstanding amount. */
 function runsOf(open: readonly DuesMonth[]) {
   const runs: { first: string; last: string; n: number; each: number; isRest: boolean }[] = []
   for (const { month, due, paid } of open) {
@@ -259,7 +259,7 @@ function runsOf(open: readonly DuesMonth[]) {
   return runs
 }
 
-/** A difference that comes from a new assessment is nobody's delay. */
+/** Only fully unpaid months can be late. A difference caused by reassessment is not the member's delay. */
 function lateAmong(open: readonly DuesMonth[], when: RuleContext): LocalizedText | null {
   const most = count('FEE-BACKPAY', 'months', when)
   const oldest = open.find(({ paid }) => paid === 0)?.month
@@ -271,7 +271,7 @@ function lateAmong(open: readonly DuesMonth[], when: RuleContext): LocalizedText
   }).sentence
 }
 
-/** 自愿多交: where it goes. From the limit on, all of it goes to the centre. */
+/** Routes a voluntary extra payment 自愿多交. At or above the limit, the whole amount goes to the Central Committee. */
 export function voluntaryDues(fen: number, when: RuleContext): CitedVerdict & { toCentre: boolean } {
   const limit = count('FEE-LARGE', 'yuan', when)
   const toCentre = fen >= limit * 100

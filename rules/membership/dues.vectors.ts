@@ -1,11 +1,11 @@
-/** 党费, worked out by hand from the articles. Amounts are written in 元 as people write them. */
+/** Test vectors for 党费, derived from the regulation. Amounts are in 元, as users type them. */
 import { type DuesCategory, duesMonths, fenOf, inCapitals, inYuan, monthlyDues, paidThrough, toPay, voluntaryDues } from './dues.ts'
 
 const at = '532530'
 const when = { on: '2026-03-10', at }
 const fen = (yuan: string) => fenOf(yuan) ?? 0
 
-/** Who, what they declare, the dues of a month, and the same as a receipt writes it. */
+/** Category, declared amount, monthly dues, and the dues as written on a receipt. */
 export const monthlyVectors: [category: DuesCategory, declared: string, monthly: string, capitals: string][] = [
   ['SALARY', '3000', '15.00', '壹拾伍元整'], // 0.5 %
   ['SALARY', '3000.01', '30.00', '叁拾元整'], // 1 % = 30.0001
@@ -14,14 +14,14 @@ export const monthlyVectors: [category: DuesCategory, declared: string, monthly:
   ['SALARY', '10000', '150.00', '壹佰伍拾元整'],
   ['SALARY', '10000.01', '200.00', '贰佰元整'], // 2 % = 200.0002
   ['SALARY', '2999.99', '15.00', '壹拾伍元整'], // 14.99995
-  ['SALARY', '2001', '10.01', '壹拾元零壹分'], // 10.005: a half goes up
+  ['SALARY', '2001', '10.01', '壹拾元零壹分'], // 10.005 rounds up
   ['SALARY', '2000.99', '10.00', '壹拾元整'], // 10.00495
   ['SALARY', '4321.50', '43.22', '肆拾叁元贰角贰分'], // 43.215
   ['SALARY', '6789', '101.84', '壹佰零壹元捌角肆分'], // 67.89 + 33.945 = 101.835
   ['SALARY', '12345.67', '246.91', '贰佰肆拾陆元玖角壹分'], // 246.9134
   ['PENSION', '5000', '25.00', '贰拾伍元整'],
   ['PENSION', '5000.01', '50.00', '伍拾元整'], // 1 % = 50.0001
-  ['PENSION', '3000.01', '15.00', '壹拾伍元整'], // no step at 3000: 15.00005
+  ['PENSION', '3000.01', '15.00', '壹拾伍元整'], // pensions have no bracket at 3000: 15.00005
   ['PENSION', '12000', '120.00', '壹佰贰拾元整'], // never more than 1 %
   ['PENSION', '183', '0.92', '玖角贰分'], // 0.915
   ['SELF_EMPLOYED', '3333.33', '33.33', '叁拾叁元叁角叁分'], // 10,000 in the quarter; 33.3333
@@ -39,15 +39,15 @@ export function monthlyOf(category: DuesCategory, declared: string): string[] {
   return [inYuan(monthly), inCapitals(monthly)]
 }
 
-/** What happened to somebody with a wage, in this order: it was assessed from a month on, or they paid up to a month. */
+/** One step in a salaried member's history: a wage assessed from a month on, or a payment up to a month. */
 export type DuesStep = readonly [from: string, wage: string] | readonly [paidUntil: string]
 
 export interface PayingVector {
   steps: readonly DuesStep[]
-  /** Asked in June 2026. */
+  /** The last month to pay. The current month is June 2026. */
   until: string
   joinedOn?: string
-  /** 党费交至 before it, what is to pay, and whether the branch must agree because it is late. */
+  /** Expected: 党费交至 before the payment, the amount due, and whether it is late and needs the branch's approval. */
   is: [paidUntil: string | null, toPay: string, late: boolean]
 }
 
@@ -63,15 +63,15 @@ export const payingVectors: [name: string, vector: PayingVector][] = [
   ['seven months late', { steps: [['2025-11', '2000']], until: '2026-06', is: [null, '80.00', true] }],
   // March to May 3 × (40 − 15), June 40
   [
-    'raised in March, told in June',
+    'raised in March, reported in June',
     { steps: [['2026-01', '3000'], ['2026-05'], ['2026-03', '4000']], until: '2026-06', is: ['2026-02', '115.00', false] },
   ],
   // June 35 − 3 × (40 − 35)
   [
-    'lowered in March, told in June',
+    'lowered in March, reported in June',
     { steps: [['2026-01', '4000'], ['2026-05'], ['2026-03', '3500']], until: '2026-06', is: ['2026-05', '20.00', false] },
   ],
-  // 3 × (40 − 10) = 90 too much; June to August 3 × 10 are set off
+  // 3 × (40 − 10) = 90 overpaid, which covers 3 × 10 for June to August
   [
     'lowered so far that nothing is to pay',
     { steps: [['2026-01', '4000'], ['2026-05'], ['2026-03', '2000']], until: '2026-08', is: ['2026-05', '0.00', false] },
@@ -86,7 +86,7 @@ export const payingVectors: [name: string, vector: PayingVector][] = [
     'raised after paying ahead',
     { steps: [['2026-06', '3000'], ['2026-08'], ['2026-07', '5000']], until: '2026-08', is: ['2026-06', '70.00', false] },
   ],
-  // April counts whole: 3 × 15
+  // April counts in full: 3 × 15
   [
     'admitted on the last day of April',
     { steps: [['2026-04', '3000']], joinedOn: '2026-04-30', until: '2026-06', is: [null, '45.00', false] },
@@ -111,7 +111,7 @@ export function payingOf({ steps, until, joinedOn = '2005-07-01' }: PayingVector
   return [paidThrough(months(), '2026-06'), inYuan(asked.fen), asked.late !== null]
 }
 
-/** What is given of one's own will, whether it goes to the centre, and how the receipt writes it. */
+/** A voluntary payment, whether it goes to the Central Committee, and the amount as written on a receipt. */
 export const voluntaryVectors: [given: string, toCentre: boolean, capitals: string][] = [
   ['999.99', false, '玖佰玖拾玖元玖角玖分'],
   ['1000', true, '壹仟元整'],

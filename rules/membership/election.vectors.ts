@@ -1,4 +1,7 @@
-/** Elections, worked out by hand from 《中国共产党基层组织选举工作条例》. Candidates are numbered from 0, whoever is written in after them. */
+/**
+ * Test vectors for elections, derived from 《中国共产党基层组织选举工作条例》. Candidates are numbered from 0, followed by write-in
+ * candidates.
+ */
 import { judgeCount, judgeSitting, type Round, type Tally } from './electionCount.ts'
 import { electionTiming, extensionOf } from './electionDays.ts'
 import { byStrokes } from './strokes.ts'
@@ -25,18 +28,18 @@ export const surpluses: [seats: number, candidates: number][] = [
 
 export interface CountVector {
   name: string
-  /** Expected, present. */
+  /** Voters expected and present. */
   heads: [number, number]
   seats: number
-  /** Handed out, returned, invalid. */
+  /** Ballots issued, returned and invalid. */
   papers: [number, number, number]
   agree: number[]
   abstain?: number[]
   writtenIn?: number[]
   runoff?: true
-  /** `void`, the field that is amiss, or who is elected and who is tied. */
+  /** The expected result: `void`, the invalid field, or the elected and tied candidates. */
   gives: string | { elected: number[]; tied: number[] }
-  /** What the counting sheet says, without spaces. */
+  /** Text expected on the counting sheet, without spaces. */
   says?: string
 }
 
@@ -53,7 +56,7 @@ export const counts: CountVector[] = [
     gives: won([0, 1, 2]),
     says: '至少6票（6×2＞11）',
   },
-  // 5 of 9 present is a majority of the room, but 5 × 2 = 10 ≤ 11.
+  // 5 is a majority of the 9 present, but 5 × 2 = 10 ≤ 11.
   {
     name: 'half of those expected, not of those present',
     heads: [11, 9],
@@ -63,7 +66,7 @@ export const counts: CountVector[] = [
     gives: won([0, 1]),
     says: '应选3人，当选2人，还缺1人',
   },
-  // 20 × 2 = 40 is not more than 40; 21 is.
+  // 20 × 2 = 40 is not more than 40, so 21 votes are needed.
   { name: 'exactly half', heads: [40, 40], seats: 3, papers: [40, 40, 0], agree: [40, 21, 20, 19], gives: won([0, 1]), says: '差1票过半' },
   {
     name: '41 ballots from 40 voters',
@@ -84,9 +87,9 @@ export const counts: CountVector[] = [
     says: '多于投票的40人',
   },
   { name: '41 handed out to 40, and 40 back', heads: [40, 40], seats: 3, papers: [41, 40, 0], agree: [30, 30, 30, 30], gives: 'handedOut' },
-  // 38 − 2 = 36 count; 36 + 30 + 22 + 20 = 108 = 36 × 3.
+  // 38 − 2 = 36 valid ballots; 36 + 30 + 22 + 20 = 108 = 36 × 3.
   {
-    name: 'two kept, two invalid',
+    name: 'two ballots not returned, two invalid',
     heads: [40, 40],
     seats: 3,
     papers: [40, 38, 2],
@@ -94,9 +97,9 @@ export const counts: CountVector[] = [
     gives: won([0, 1, 2]),
     says: '有效票38－2＝36张',
   },
-  // All four have 21 or more; the fourth is fourth.
+  // All four have at least 21 votes, so the top three are elected.
   {
-    name: 'more over half than seats',
+    name: 'more candidates with a majority than seats',
     heads: [40, 40],
     seats: 3,
     papers: [40, 40, 0],
@@ -114,7 +117,7 @@ export const counts: CountVector[] = [
     says: '就这2人再次投票，选1人',
   },
   { name: 'a tie that does not matter', heads: [11, 11], seats: 3, papers: [11, 11, 0], agree: [9, 9, 9, 6], gives: won([0, 1, 2]) },
-  // 5 each is under 6: nobody is tied for anything.
+  // 5 votes are below the required 6, so there is no run-off.
   {
     name: 'a tie below half',
     heads: [11, 11],
@@ -157,12 +160,12 @@ export const counts: CountVector[] = [
   },
   // 11 + 11 + 7 + 5 = 34 > 11 × 3.
   { name: 'one vote more than ballots hold', heads: [11, 11], seats: 3, papers: [11, 11, 0], agree: [11, 11, 7, 5], gives: 'votes' },
-  // 11 − 1 = 10 ballots count.
+  // 11 − 1 = 10 valid ballots.
   { name: 'votes from an invalid ballot', heads: [11, 11], seats: 3, papers: [11, 11, 1], agree: [11, 8, 6, 4], gives: '0' },
   { name: 'more invalid than returned', heads: [11, 11], seats: 3, papers: [11, 5, 6], agree: [0, 0, 0, 0], gives: 'invalid' },
-  // 3 agree and 2 abstain of 5: nobody is against, so nobody was written in.
+  // Of 5 voters, 3 agree and 2 abstain. A write-in requires a vote against, and there is none.
   {
-    name: 'whoever abstains writes nobody in',
+    name: 'an abstaining voter cannot add a write-in',
     heads: [5, 5],
     seats: 1,
     papers: [5, 5, 0],
@@ -182,7 +185,7 @@ export const counts: CountVector[] = [
     gives: won([0]),
     says: '311当选',
   },
-  // 2 of 4 who came; 2 × 2 = 4 ≤ 5.
+  // 2 of the 4 present; 2 × 2 = 4 ≤ 5.
   { name: 'the only candidate fails', heads: [5, 4], seats: 1, papers: [4, 4, 0], agree: [2], gives: won([]), says: '当选0人' },
   // 24 expected need 13; 20 + 20 + 18 + 16 + 13 + 12 = 99 ≤ 100.
   {
@@ -194,7 +197,7 @@ export const counts: CountVector[] = [
     gives: won([0, 1, 2, 3, 4]),
     says: '至少13票',
   },
-  // 17 is under 21, but both had more than half before.
+  // 17 is below 21, but both candidates had a majority in the previous round.
   { name: 'a run-off', heads: [40, 32], seats: 1, papers: [32, 32, 0], agree: [15, 17], runoff: true, gives: won([1]) },
   {
     name: 'a run-off that is tied again',
@@ -206,7 +209,7 @@ export const counts: CountVector[] = [
     gives: won([], [0, 1]),
   },
   {
-    name: 'nobody is written into a run-off',
+    name: 'a run-off allows no write-ins',
     heads: [11, 11],
     seats: 1,
     papers: [11, 11, 0],
@@ -217,7 +220,7 @@ export const counts: CountVector[] = [
   },
 ]
 
-/** @param ids of the candidates, then of those who are written in */
+/** @param ids the candidates' ids, followed by those of the write-in candidates */
 export function tallyOf(
   { papers: [handedOut, returned, invalid], agree, abstain = [], writtenIn = [] }: CountVector,
   ids: readonly string[],
@@ -240,7 +243,7 @@ export function countGives(vector: CountVector): CountVector['gives'] {
   return isVoid ? 'void' : (amiss?.field ?? won(inOrder(elected), inOrder(tied)))
 }
 
-/** The first are present; the superior consents to leaving out the last. */
+/** The first electors in the list are present. The superior consents to excluding the last ones. */
 export const sittings: [electors: number, present: number, consented: number, agree: number, expected: number, mayElect: boolean][] = [
   // 9 × 5 = 45 ≥ 44; 8 × 5 = 40 < 44.
   [11, 9, 0, 0, 11, true],
@@ -248,11 +251,11 @@ export const sittings: [electors: number, present: number, consented: number, ag
   // 32 × 5 = 160 = 40 × 4.
   [40, 32, 0, 0, 40, true],
   [40, 31, 0, 0, 40, false],
-  // 6 > 11 ÷ 2 leave one out; 8 × 5 = 40 ≥ 10 × 4.
+  // 6 votes (> 11 ÷ 2) exclude one elector; 8 × 5 = 40 ≥ 10 × 4.
   [11, 8, 1, 6, 10, true],
-  // 5 do not.
+  // 5 votes are too few to exclude the elector.
   [11, 8, 1, 5, 11, false],
-  // Of three with consent two have come: 11 − 1.
+  // Two of the three excludable electors are present, so 11 − 1 are expected.
   [11, 10, 3, 10, 10, true],
   // Two of a committee of three: 10 < 12.
   [3, 2, 0, 0, 3, false],
@@ -285,7 +288,7 @@ export function dayGives([nominalEndOn, asked, day]: (typeof days)[number]): str
   return asked === 'election' ? electionTiming(term, day, when).is : extensionOf(term, day, when).met ? 'granted' : 'refused'
 }
 
-/** Names as a ballot has them. */
+/** Names in ballot order. */
 export const orders: string[][] = [
   // 2, 3, 4, 7, 11 and 12 strokes; by pinyin 李 would be second.
   ['丁一', '马明', '王伟', '李阿普', '盘文亮', '普阿诺'],
@@ -293,7 +296,7 @@ export const orders: string[][] = [
   ['王伟', '毛伟', '文伟', '邓伟'],
   // Seven each: 李 and 杨 begin 横竖撇点, then 折 each, then 竖 before 撇; 吴 竖, 何 撇; 张 折横, 陈 折竖.
   ['李明', '杨明', '吴明', '何明', '张明', '陈明'],
-  // One given name before two; then 小 3, 云 4.
+  // One-character given names come first; then 小 (3 strokes) before 云 (4).
   ['白露', '白小梅', '白云芬'],
 ]
 

@@ -1,30 +1,33 @@
-/** The arithmetic of an election: who is expected, whether the ballots add up, and who is elected. The same while it is typed, on the server and on paper. */
+/** Election arithmetic: quorum, ballot validation and winners. The entry form, the server and the PDFs all use these functions. */
 import { fractionOf, inSigns, leastOf } from '../arithmetic.ts'
 import { said } from '../cite.ts'
 import { type Attendance, electionQuorum, electionWinner, resolution } from '../party-life/quorum.ts'
 import { count, rule, type LocalizedText, type RuleContext } from '../rule.ts'
 
-/** One ballot: for which office, how many seats, who stands on it, who casts it and why it is cast. */
+/** One round of voting: the office, the number of seats, the candidates, the voting body and the reason for the round. */
 export interface Round {
   office: 'MEMBER' | 'SECRETARY' | 'DEPUTY'
   seats: number
   candidates: string[]
   body: 'MEETING' | 'COMMITTEE'
-  /** `TIE`: among those with equal votes alone. `OPEN`: for seats that an earlier ballot left empty. */
+  /** `TIE`: a run-off between tied candidates. `OPEN`: for seats that an earlier round left vacant. */
   why: 'FIRST' | 'TIE' | 'OPEN'
 }
 
 interface Room {
-  /** Who has a vote on that day. */
+  /** Members with voting rights on that day. */
   electors: readonly string[]
   present: readonly string[]
-  /** Those whom the superior has agreed not to count. */
+  /** Members whom the superior allows to be excluded from the expected voters. */
   consented: readonly string[]
-  /** How many of the meeting agree to that. */
+  /** Votes of the meeting in favour of that exclusion. */
   agree: number
 }
 
-/** 应到会 and four fifths. Somebody is left out only with the superior's consent and the vote of the meeting, and never when they have come. */
+/**
+ * Calculates the expected voters 应到会 and checks the four-fifths quorum. Excluding a member needs the superior's consent and a vote of
+ * the meeting. A member who is present is never excluded.
+ */
 export function judgeSitting(
   room: Room,
   when: RuleContext,
@@ -56,7 +59,10 @@ export function judgeSitting(
   }
 }
 
-/** 监票人 and 计票人. @param able those present who are no candidates */
+/**
+ * Validates the scrutineers 监票人 and counters 计票人. Returns the error message, if any.
+ * @param able members who are present and are not candidates
+ */
 export function tellersAmiss(
   { scrutineers, counters }: { scrutineers: readonly string[]; counters: readonly string[] },
   able: readonly string[],
@@ -71,7 +77,7 @@ export function tellersAmiss(
   return scrutineers.length < least ? say(`请选至少${least}名监票人`, `Choose at least ${least} scrutineer`) : undefined
 }
 
-/** What the tellers counted. Whoever stands in `votes` and not on the ballot was written in (另选他人). */
+/** The tellers' count. A person in `votes` who is not on the ballot is a write-in candidate (另选他人). */
 export interface Tally {
   handedOut: number
   returned: number
@@ -90,21 +96,22 @@ interface Line {
 }
 
 export interface Counted {
-  /** What does not add up; then nothing else is said. `field` is a number of the tally, `votes`, or the id of a member. */
+  /** A validation error; the other properties are then empty. `field` is a property of the tally or a member id. */
   amiss?: { field: string; sentence: LocalizedText }
-  /** More ballots came back than there were voters. */
+  /** More ballots were returned than were issued, or than there were voters. */
   isVoid: boolean
-  /** The most votes first. */
+  /** Sorted by votes, highest first. */
   lines: Line[]
   elected: string[]
   tied: string[]
-  /** Each sum, the outcome last. */
+  /** Explanations of each calculation, ending with the outcome. */
   sums: LocalizedText[]
 }
 
 const nothing = { isVoid: false, lines: [], elected: [], tied: [], sums: [] }
 const sumOf = (numbers: readonly number[]) => numbers.reduce((sum, n) => sum + n, 0)
 
+/** Validates a round's tally and determines the elected and tied candidates. */
 export function judgeCount(round: Round, heads: Attendance, tally: Tally, when: RuleContext): Counted {
   const { handedOut, returned, invalid, votes } = tally
   if (returned > Math.min(handedOut, heads.present)) {
@@ -120,7 +127,7 @@ export function judgeCount(round: Round, heads: Attendance, tally: Tally, when: 
   if (amiss !== undefined) return { ...nothing, amiss }
   const valid = returned - invalid
   const { need } = electionWinner({ ...heads, agree: 0 }, when)
-  // Those in a run-off have had more than half already (ELEC-TIE).
+  // Run-off candidates already had a majority in an earlier round (ELEC-TIE).
   const passed = votes.filter(({ agree }) => round.why === 'TIE' || agree >= need)
   const ahead = (agree: number) => passed.filter((other) => other.agree > agree).length
   const level = (agree: number) => passed.filter((other) => other.agree === agree).length
@@ -158,7 +165,7 @@ export function judgeCount(round: Round, heads: Attendance, tally: Tally, when: 
   }
 }
 
-/** What it takes to be elected in this round. */
+/** Describes the votes needed to win this round. */
 export function toWin({ why }: Pick<Round, 'why'>, heads: Attendance, when: RuleContext): LocalizedText {
   if (why === 'TIE') return said('ELEC-TIE', when, { zh: '再次投票，得赞成票多的当选', en: 'In a run-off the most votes win' }).sentence
   const byPresent = rule('ELEC-WINNER', when).params['winnerBase'] === 'PRESENT'
@@ -183,7 +190,7 @@ function outcome({ seats }: Round, elected: number, tied: number, when: RuleCont
         .sentence
 }
 
-/** Numbers that no box of ballots can give. */
+/** Finds a count that is arithmetically impossible. */
 function tallyAmiss(
   { seats, candidates, why }: Round,
   { present }: Attendance,
@@ -234,13 +241,16 @@ function tallyAmiss(
     : undefined
 }
 
-/** Is a committee near enough to its number to stay smaller? @param size those who sit in it so far */
+/**
+ * Returns whether a committee is close enough to its planned size to leave the other seats vacant.
+ * @param size its members so far
+ */
 export function isNearlyFull(size: number, open: number, when: RuleContext): boolean {
   const { seats } = rule('ORG-COMMITTEE-MIN', when).params as { seats: { min: number } }
   return open > 0 && open <= count('ELEC-FEWER', 'max', when) && size >= seats.min
 }
 
-/** The meeting's vote on leaving the empty seats empty. */
+/** Evaluates the meeting's vote on leaving the remaining seats vacant. */
 export function judgeFewer({ eligible, present }: Attendance, agree: number, when: RuleContext): { met: boolean; sentence: LocalizedText } {
   if (agree > present)
     return {

@@ -1,4 +1,4 @@
-/** Where an election stands, read from what has happened in it: who is elected, which ballot comes next, and what must be done before it. */
+/** Derives an election's state from its events: the elected members, the next round, and the next required step. */
 import { leastCandidates } from './candidates.ts'
 import { isNearlyFull, type Round } from './electionCount.ts'
 import type { Attendance } from '../party-life/quorum.ts'
@@ -6,21 +6,21 @@ import type { LocalizedText, RuleContext } from '../rule.ts'
 
 type Office = Round['office']
 
-/** What the superior has approved to be elected. */
+/** The seats to elect, as approved by the superior. */
 export interface Plan {
-  /** Seats of the committee that are filled now. */
+  /** Number of committee seats to fill in this election. */
   members: number
   secretary: boolean
   deputy: boolean
-  /** In a by-election, the committee that stays, and the secretary who does. */
+  /** In a by-election, the committee members who stay in office. `leader` is the secretary who stays. */
   staying: string[]
   leader: string | null
 }
 
-/** Candidates for each office; those for 书记 and 副书记 in the order that is approved. */
+/** Candidates for each office. Candidates for 书记 and 副书记 are in the approved order. */
 export type Slate = Record<Office, string[]>
 
-/** A meeting that was able to elect. */
+/** A meeting that had the quorum for an election. */
 export interface Sitting extends Attendance {
   body: Round['body']
   on: string
@@ -30,32 +30,32 @@ export type Happening =
   | { is: 'slate'; slate: Slate }
   | { is: 'sitting'; sitting: Sitting }
   | { is: 'count'; office: Office; elected: readonly string[]; tied: readonly string[]; isVoid: boolean }
-  /** The last count was written down wrongly. */
+  /** Withdraws the last count, which was entered incorrectly. */
   | { is: 'strike' }
-  /** Somebody will not serve, or can no longer. */
+  /** A candidate or elected member declines or can no longer serve. */
   | { is: 'decline'; memberId: string; on: string }
   | { is: 'fewer' }
   | { is: 'annul' }
 
 export interface Course {
   plan: Plan
-  /** As approved last, without those who have dropped out; null before that. */
+  /** The latest approved slate, without candidates who withdrew. Null before the first approval. */
   slate: Slate | null
   elected: { office: Office; memberId: string; on: string }[]
   /** Seats still to be filled. */
   open: Record<Office, number>
-  /** Those who stay and those who are elected to it; null where there is no committee. */
+  /** Remaining and newly elected committee members. Null if there is no committee. */
   committee: string[] | null
   round: Round | null
-  /** The meeting at which that round can be cast. */
+  /** The meeting that can vote in the next round. */
   sitting: Sitting | null
   next: 'NOMINATE' | 'MEETING' | 'SESSION' | 'VOTE' | 'REPORT'
-  /** The meeting that may leave the empty seats empty. */
+  /** The meeting that may vote to leave the remaining seats vacant. */
   mayReduce: Sitting | null
   mayStrike: boolean
 }
 
-/** What still counts: nothing from before an annulment, and no count that was struck out, nor the meetings after it. */
+/** Returns the events still in effect. An annulment removes all earlier events; a strike removes the last count and everything after it. */
 function standing(happenings: readonly Happening[]): Happening[] {
   const kept: Happening[] = []
   for (const happening of happenings) {
@@ -91,7 +91,7 @@ function afterwards(now: SoFar, happening: Happening): SoFar {
       ...now,
       elected: [...now.elected, ...elected.map((memberId) => ({ office, memberId, on }))],
       tie: tied.length > 0 ? { office, among: tied, on } : null,
-      // Another committee has not met yet.
+      // Electing members changes the committee, so its earlier sessions no longer count.
       sittings: now.sittings.filter(({ body }) => office !== 'MEMBER' || body === 'MEETING'),
       voted: [...now.voted, office],
     }
@@ -103,19 +103,20 @@ function afterwards(now: SoFar, happening: Happening): SoFar {
     ...now,
     slate: { MEMBER: without(MEMBER, gone), SECRETARY: without(SECRETARY, gone), DEPUTY: without(DEPUTY, gone) },
     elected: now.elected.filter(({ memberId }) => !gone.includes(memberId)),
-    // Only a meeting that is still together votes again.
+    // Only a general meeting of the same day can vote again.
     sittings: now.sittings.filter(({ body, on }) => body === 'MEETING' && on === happening.on),
   }
   if (now.tie === null) return next
   const { office, on } = now.tie
   const among = without(now.tie.among, gone)
   if (among.length > (office === 'MEMBER' ? next.seats - holders(next, office).length : 1)) return { ...next, tie: { office, among, on } }
-  // All who are tied had more than half, and now there is room for them.
+  // All tied candidates had a majority, and there are now enough seats for them.
   return { ...next, tie: null, elected: [...next.elected, ...among.map((memberId) => ({ office, memberId, on }))] }
 }
 
 const offices = ['MEMBER', 'SECRETARY', 'DEPUTY'] as const
 
+/** Replays an election's events and returns its current state. */
 export function courseOf(plan: Plan, happenings: readonly Happening[], when: RuleContext): Course {
   const kept = standing(happenings)
   const now = kept.reduce(afterwards, { slate: null, elected: [], seats: plan.members, tie: null, sittings: [], voted: [] })
@@ -128,7 +129,7 @@ export function courseOf(plan: Plan, happenings: readonly Happening[], when: Rul
   }
   const [ahead] = roundsAhead({ slate, elected, open, committee })
   const isTie = tie !== null && tie.office === ahead?.office
-  // A secretary is one of the committee.
+  // The secretary and deputy must be committee members.
   const stands = (id: string) => ahead?.office === 'MEMBER' || committee === null || committee.includes(id)
   const round: Round | null =
     ahead === undefined
@@ -154,7 +155,10 @@ function nextFor(round: Round | null, sitting: Sitting | null, when: RuleContext
   return round.body === 'MEETING' ? 'MEETING' : 'SESSION'
 }
 
-/** The ballots still to be cast, if all goes as approved: they are printed before the meeting. No deputy is elected where nobody stands for it. */
+/**
+ * Lists the remaining rounds under the approved plan, so that ballots can be printed in advance. Skips the deputy round if it has no
+ * candidates.
+ */
 export function roundsAhead({ slate, elected, open, committee }: Pick<Course, 'slate' | 'elected' | 'open' | 'committee'>): Round[] {
   return offices.flatMap((office): Round[] => {
     if (slate === null || open[office] === 0 || (office === 'DEPUTY' && slate.DEPUTY.length === 0)) return []
@@ -165,7 +169,10 @@ export function roundsAhead({ slate, elected, open, committee }: Pick<Course, 's
   })
 }
 
-/** Who may be a teller: whoever is present and stands for nothing that this meeting elects. Where a whole committee stands, another member watches. */
+/**
+ * Lists the possible tellers: members present who are not candidates at this meeting. If every committee member present is a candidate,
+ * other members may serve.
+ */
 export function tellersAmong(
   { slate, round }: Pick<Course, 'slate' | 'round'>,
   present: readonly string[],
@@ -176,7 +183,10 @@ export function tellersAmong(
   return without(without(present, leaders).length > 0 ? present : electable, leaders)
 }
 
-/** What is wrong with a list of candidates for the seats that are open. @param electable who can be elected on the day */
+/**
+ * Validates a slate for the open seats. Returns the error message, if any.
+ * @param electable members who are eligible for election on that day
+ */
 export function slateAmiss(
   course: Pick<Course, 'plan' | 'elected' | 'open' | 'committee'>,
   slate: Slate,

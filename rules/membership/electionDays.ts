@@ -1,4 +1,4 @@
-/** When an election may be held, how long a term may be extended, and how large a committee is. */
+/** Rules for election dates, term extensions and committee size. */
 import { said } from '../cite.ts'
 import { addYears } from '../dates.ts'
 import { dated, remindOn } from '../deadlines.ts'
@@ -13,7 +13,7 @@ interface Timing extends CitedVerdict {
   is: 'TOO_EARLY' | 'EARLY' | 'ON_TIME' | 'LATE'
 }
 
-/** On time is from the reminder to the end of the term. An election that is late is still held. */
+/** Classifies an election date. It is on time from the reminder date to the end of the term. A late election is still allowed. */
 export function electionTiming({ nominalEndOn, extendedTo }: Ending, day: string, when: RuleContext): Timing {
   const years = count('ORG-TERM-EXTEND', 'maxYears', when)
   const [earliest, usual, last] = [addYears(nominalEndOn, -years), remindOn(nominalEndOn, when).day, extendedTo ?? nominalEndOn]
@@ -38,7 +38,7 @@ export function electionTiming({ nominalEndOn, extendedTo }: Ending, day: string
   return say('LATE', `${on.zh}选举已过届满之日，请尽早举行`, `an election on ${on.en} is after that: hold it as soon as you can`)
 }
 
-/** An extension is counted from the day on which the term first was to end, however often it is granted. */
+/** Checks a term extension. The limit counts from the original end date, however many extensions are granted. */
 export function extensionOf(
   { nominalEndOn, extendedTo }: Ending,
   until: string,
@@ -57,7 +57,7 @@ export function extensionOf(
   return { met: isLonger && until <= latest, latest, ...said('ORG-TERM-EXTEND', when, sentence) }
 }
 
-/** How many seats the committee of a branch has; none below the threshold. It advises: the superior may approve otherwise. */
+/** Recommends the size of a branch committee, or no committee below the threshold. The superior may approve another size. */
 export function committeeAdvice(full: number, when: RuleContext): { usual: number; fewest: number; hardMax: number } & CitedVerdict {
   const { min, seats } = rule('ORG-COMMITTEE-MIN', when).params as { min: number; seats: { min: number; max: number; hardMax: number } }
   const sentence =

@@ -1,9 +1,14 @@
-/** Times that pass before a membership is stopped or ended for other reasons than lost contact (deadlines.ts), and those of a disposition. */
+/**
+ * Waiting periods before a membership is suspended or ended, and deadlines of a disposition 组织处置. For lost contact see deadlines.ts.
+ */
 import { addMonths, addYears } from '../dates.ts'
 import { dated, type Deadline, deadline } from '../deadlines.ts'
 import { count, rule } from '../rule.ts'
 
-/** First day on which the membership of somebody who studies abroad, and has not come back, is stopped as a rule. @param at the county */
+/**
+ * Returns the day from which a member who studies abroad and has not returned is normally suspended.
+ * @param at the county code
+ */
 export function abroadSuspensionFrom(leftOn: string, at: string): Deadline {
   const when = { on: leftOn, at }
   const years = count('MEM-ABROAD', 'years', when)
@@ -14,7 +19,10 @@ export function abroadSuspensionFrom(leftOn: string, at: string): Deadline {
   })
 }
 
-/** First day on which somebody counts as having dropped out. @param since from which day they stayed away, paid no dues or did no work */
+/**
+ * Returns the first day on which a member counts as having dropped out 自行脱党.
+ * @param since the day the member stopped attending, paying dues or doing assigned work
+ */
 export function droppedOutFrom(since: string, at: string): Deadline {
   const when = { on: since, at }
   const months = count('MEM-SELF-LEAVE', 'months', when)
@@ -28,7 +36,7 @@ export function droppedOutFrom(since: string, at: string): Deadline {
 const monthsTo = (name: 'mend' | 'appeal', on: string, at: string): number =>
   (rule('MEM-DISPOSAL-TIMES', { on, at }).params[name] as { months: number }).months
 
-/** Last day of a time to mend that is announced on this day. */
+/** Returns the last day of a correction period 限期改正. */
 export function mendedBy(announcedOn: string, at: string): Deadline {
   const months = monthsTo('mend', announcedOn, at)
   const day = addMonths(announcedOn, months)
@@ -38,7 +46,7 @@ export function mendedBy(announcedOn: string, at: string): Deadline {
   })
 }
 
-/** Last day for an appeal against a disposition that is announced on this day. */
+/** Returns the last day to appeal against a disposition. */
 export function appealBy(announcedOn: string, at: string): Deadline {
   const months = monthsTo('appeal', announcedOn, at)
   const day = addMonths(announcedOn, months)

@@ -1,4 +1,7 @@
-/** States and ends, worked out by hand from 党员教育管理工作条例 Art.24 and 党章 Art.9. A month that lacks the day ends on its last. */
+/**
+ * Test vectors for suspension and removal, derived from 党员教育管理工作条例 Art.24 and 党章 Art.9. Dates clamp to the end of a shorter
+ * month.
+ */
 import { removalFrom, suspensionFrom } from '../deadlines.ts'
 import { abroadSuspensionFrom, droppedOutFrom } from './standing.ts'
 
@@ -9,7 +12,7 @@ const firstDays = {
   REMOVED_IDLE: droppedOutFrom,
 }
 
-/** What is decided, the day its time runs from, and the first day on which it can be. */
+/** The decision, the start of its waiting period, and the first day on which it is allowed. */
 export const standingVectors: readonly (readonly [what: keyof typeof firstDays, since: string, first: string])[] = [
   // Six months.
   ['SUSPENDED_LOST', '2026-01-15', '2026-07-15'],

@@ -1,22 +1,22 @@
-/** 党内统计: the day it is taken on, the bands of age, and the difference to the year before in a sentence. */
+/** Annual statistics 党内统计: the reference date, age bands, and the explanation of the change from the previous year. */
 import { addMonths } from '../dates.ts'
 import { count, type LocalizedText } from '../rule.ts'
 
 const ruleId = 'MEM-STATISTICS'
 
-/** The day as of which a year is counted. */
+/** Returns the reference date of a year's statistics. */
 export const yearEnd = (year: number): string => `${year}-12-31`
 
-/** Last day for locking a year. */
+/** Returns the last day for locking a year's statistics. */
 export const lockBy = (year: number, at: string): string => addMonths(yearEnd(year), count(ruleId, 'months', { on: yearEnd(year), at }))
 
 export interface AgeBand {
-  /** The lowest age in it, in full years. */
+  /** The band's lowest age, in completed years. */
   from: number
   words: LocalizedText
 }
 
-/** The bands of a year, the youngest first. */
+/** Returns a year's age bands, youngest first. */
 export function ageBands(year: number, at: string): [AgeBand, ...AgeBand[]] {
   const stated = (name: string) => count(ruleId, name, { on: yearEnd(year), at })
   const [min, max, years] = [stated('min'), stated('max'), stated('years')]
@@ -31,20 +31,23 @@ export function ageBands(year: number, at: string): [AgeBand, ...AgeBand[]] {
   ]
 }
 
-/** On 31 December everybody has had their birthday, also who was born on 29 February: the year of birth alone decides. */
+/** Returns the age band on 31 December. Every birthday has passed by then, including 29 February, so only the birth year matters. */
 export function ageBandOf(bornOn: string, year: number, at: string): AgeBand {
   const age = year - Number(bornOn.slice(0, 4))
   const bands = ageBands(year, at)
   return bands.findLast(({ from }) => from <= age) ?? bands[0]
 }
 
-/** One reason for which there are more members, or with a negative count fewer. */
+/** A cause of change in membership. A negative count is a decrease. */
 interface Reason {
   words: LocalizedText
   count: number
 }
 
-/** Beginning and end are counted apart from the reasons, so what the reasons leave open is said too. */
+/**
+ * Describes the year's change in membership. The totals are counted independently of the reasons, so any unexplained difference is reported
+ * too.
+ */
 export function explainYear(beginning: number, reasons: readonly Reason[], end: number): { unexplained: number; sentence: LocalizedText } {
   const difference = end - beginning
   const unexplained = difference - reasons.reduce((sum, reason) => sum + reason.count, 0)

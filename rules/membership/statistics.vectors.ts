@@ -1,14 +1,14 @@
-/** Vectors of the annual statistics, worked out by hand. */
+/** Test vectors for the annual statistics. */
 import { ageBandOf, explainYear } from './statistics.ts'
 
 const at = '532530'
 
-/** Full years on 31 December. */
+/** Ages are completed years on 31 December. */
 export const ageVectors = [
-  { bornOn: '1995-01-01', year: 2025, band: '30岁及以下' }, // 30, and 31 only the next morning
-  { bornOn: '1994-12-31', year: 2025, band: '31至35岁' }, // 31 on the very day
+  { bornOn: '1995-01-01', year: 2025, band: '30岁及以下' }, // 30; turns 31 the next day
+  { bornOn: '1994-12-31', year: 2025, band: '31至35岁' }, // turns 31 on that day
   { bornOn: '1988-02-29', year: 2023, band: '31至35岁' }, // 35 in a common year
-  { bornOn: '1988-02-29', year: 2024, band: '36至40岁' }, // 36 on a real 29 February
+  { bornOn: '1988-02-29', year: 2024, band: '36至40岁' }, // 36, in a leap year
   { bornOn: '1964-02-29', year: 2024, band: '56至60岁' }, // 60
   { bornOn: '1964-02-29', year: 2025, band: '61岁及以上' }, // 61, though 2025 has no such day
   { bornOn: '1980-07-01', year: 2025, band: '41至45岁' }, // 45

@@ -18,7 +18,10 @@ function placeOf(character: string): number {
   return place
 }
 
-/** By the first character; of those who share it, a name of two characters comes first; then by the others. What stands in brackets comes last. */
+/**
+ * Compares names by the strokes of the first character. On a tie, two-character names come first, then the other characters decide. Text in
+ * brackets is compared last.
+ */
 export function byStrokes(one: string, other: string): number {
   const [a = [], b = []] = [one, other].map((name) => {
     const [first = 0, ...rest] = Array.from(name.replace(/（.*|[^\p{L}]/gu, ''), placeOf)

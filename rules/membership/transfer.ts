@@ -1,4 +1,4 @@
-/** 组织关系介绍信: how long a letter is valid, and by when its receipt is due. Source: TRF-VALIDITY, TRF-TIMES. */
+/** Letters of introduction 组织关系介绍信: validity period and receipt deadline. Source: TRF-VALIDITY, TRF-TIMES. */
 import { addWorkingDays } from '../calendar.ts'
 import { addDays, addMonths } from '../dates.ts'
 import { dated, type Deadline, deadline } from '../deadlines.ts'
@@ -6,18 +6,17 @@ import { count, rule, type LocalizedText, type RuleContext } from '../rule.ts'
 
 export interface Journey {
   issuedOn: string
-  /** County code of the branch that is left. */
+  /** County code of the sending branch. */
   from: string
-  /** County code of the committee that receives; null for another province or the army. */
+  /** County code of the receiving committee; null for another province or the army. */
   to: string | null
-  /** Days that the committee gives instead of the usual ones. */
+  /** Validity in days, if the committee overrides the default. */
   wanted?: number | undefined
 }
 
-/** A time that would end on a day of rest ends on the next working day. Source: 民法典 203. */
+/** Moves a deadline that falls on a day off to the next working day. Source: 民法典 203. */
 const atWork = (day: string, county: string): string => addWorkingDays(addDays(day, -1), 1, county)
 
-/** So many days a letter may be valid at most. */
 const longestLetter = (when: RuleContext): number => count('TRF-VALIDITY', 'maxDays', when)
 
 function usualDays({ from, to }: Journey, when: RuleContext): [days: number, why: LocalizedText] {
@@ -28,7 +27,7 @@ function usualDays({ from, to }: Journey, when: RuleContext): [days: number, why
     : [outCity, { zh: '跨州（市）转接', en: 'to another prefecture' }]
 }
 
-/** The last day on which a letter is valid; the day of its issue is not counted (民法典 201). */
+/** Returns the last day on which a letter is valid. The day of issue does not count (民法典 201). */
 export function letterValidity(journey: Journey): Deadline & { days: number } {
   const { issuedOn, from, wanted } = journey
   const when = { on: issuedOn, at: from }
@@ -48,7 +47,10 @@ export function letterValidity(journey: Journey): Deadline & { days: number } {
   }
 }
 
-/** The last day on which whoever took a member in sends the receipt back. @param at county code */
+/**
+ * Returns the last day for the receiving committee to send back the receipt.
+ * @param at county code
+ */
 export function receiptBy(arrivedOn: string, at: string): Deadline {
   const when = { on: arrivedOn, at }
   const { months } = rule('TRF-TIMES', when).params['reply'] as { months: number }
@@ -59,6 +61,6 @@ export function receiptBy(arrivedOn: string, at: string): Deadline {
   })
 }
 
-/** 周岁 on a day; whoever was born on 29 February is a year older on 1 March. */
+/** Returns the age in completed years 周岁. In common years, a 29 February birthday counts on 1 March. */
 export const yearsOld = (bornOn: string, day: string): number =>
   Number(day.slice(0, 4)) - Number(bornOn.slice(0, 4)) - (day.slice(5) < bornOn.slice(5) ? 1 : 0)

@@ -1,6 +1,6 @@
 /**
- * Letters of introduction, worked out by hand from TRF-VALIDITY, 民法典 201 and 203 and the State Council's holidays of 2026. All leave a branch in 金平县 (532530);
- * 532501 is in the same prefecture, 530602 in another, null is another province.
+ * Test vectors for letters of introduction, derived from TRF-VALIDITY, 民法典 201 and 203, and the State Council's 2026 holidays. All
+ * letters are from 金平县 (532530). 532501 is in the same prefecture, 530602 in another, and null means another province.
  */
 import { letterValidity, receiptBy, yearsOld } from './transfer.ts'
 
@@ -14,13 +14,13 @@ export interface LetterVector {
 
 export const letterCounty = '532530'
 
-/** In the order of their days. */
+/** Sorted by issue date. */
 export const letterVectors: readonly LetterVector[] = [
   // 6 Jan + 10 = Friday 16 Jan. The birthday is tomorrow.
   { issuedOn: '2026-01-06', to: '532530', bornOn: '1980-01-07', gives: { days: 10, until: '2026-01-16', age: 45 } },
   // 7 Jan + 10 = Saturday 17 Jan, so Monday. The birthday is today.
   { issuedOn: '2026-01-07', to: '532501', bornOn: '1980-01-07', gives: { days: 10, until: '2026-01-19', age: 46 } },
-  // 15 Jan + 30 = 14 Feb, a Saturday on which people work.
+  // 15 Jan + 30 = 14 Feb, a working Saturday.
   { issuedOn: '2026-01-15', to: '530602', bornOn: '1975-12-31', gives: { days: 30, until: '2026-02-14', age: 50 } },
   // 16 Jan + 30 = 15 Feb, the first of nine days of the Spring Festival, so 24 Feb.
   { issuedOn: '2026-01-16', to: '530602', bornOn: '1975-01-01', gives: { days: 30, until: '2026-02-24', age: 51 } },
@@ -38,11 +38,11 @@ export const letterVectors: readonly LetterVector[] = [
   { issuedOn: '2026-04-21', to: '532530', bornOn: '1986-04-22', gives: { days: 10, until: '2026-05-06', age: 39 } },
   // 11 May + 20 = 31 May, + 25 = Thursday 25 June.
   { issuedOn: '2026-05-11', to: '532530', wanted: 45, bornOn: '1950-05-11', gives: { days: 45, until: '2026-06-25', age: 76 } },
-  // 120 are more than may be given: 2 June + 28 + 31 + 31 = Monday 31 August.
+  // 120 days are capped at 90: 2 June + 28 + 31 + 31 = Monday 31 August.
   { issuedOn: '2026-06-02', to: '530602', wanted: 120, bornOn: '1980-07-01', gives: { days: 90, until: '2026-08-31', age: 45 } },
   // 1 Sept + 30 = 1 Oct, holidays until the 7th.
   { issuedOn: '2026-09-01', to: '530602', bornOn: '1980-07-01', gives: { days: 30, until: '2026-10-08', age: 46 } },
-  // 10 Sept + 10 = 20 Sept, a Sunday on which people work.
+  // 10 Sept + 10 = 20 Sept, a working Sunday.
   { issuedOn: '2026-09-10', to: '532501', bornOn: '1980-09-30', gives: { days: 10, until: '2026-09-20', age: 45 } },
 ]
 
@@ -52,7 +52,7 @@ export function letterOf({ issuedOn, to, wanted, bornOn }: LetterVector): Letter
 }
 
 export const receiptVectors: readonly { arrivedOn: string; gives: string }[] = [
-  // There is no 31 February; the 28th is a Saturday on which people work.
+  // There is no 31 February; the 28th is a working Saturday.
   { arrivedOn: '2026-01-31', gives: '2026-02-28' },
   { arrivedOn: '2026-03-10', gives: '2026-04-10' },
   // 1 May, holidays until the 5th.

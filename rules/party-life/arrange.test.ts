@@ -1,6 +1,6 @@
 /**
- * Given what is open and what is planned, when the rest is arranged, then everything is served by as few gatherings as can be.
- * The number is compared with every possible choice of days. Seen to fail: with `choices.find` taking the second, and with a day given twice.
+ * Tests that the planner covers all open duties with the fewest gatherings, compared with a brute-force search. The tests detect these
+ * planted faults: `choices.find` taking the second match, and a day used twice.
  */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
@@ -41,7 +41,7 @@ const planned = (id: string, plannedStart: string, kinds: GatheringKind[], more:
   ...more,
 })
 
-/** The rest of 2026 from 25 November, with the usual day on the 5th. */
+/** Default input: 25 November to the end of 2026, with fixed days on 28 November and 5 December. */
 function asked(more: Partial<Asked> = {}): Asked {
   const today = more.today ?? '2026-11-25'
   return {
@@ -71,10 +71,10 @@ const fourthQuarter = [
   duty('DEMOCRATIC_REVIEW', '2026-12-01'),
 ]
 
-describe('the end of a year', () => {
+describe('planning the end of a year', () => {
   const arranged = arrange(asked({ duties: fourthQuarter }))
 
-  test('seven open duties are two evenings: everything of all together, the committee right before', () => {
+  test('seven open duties fit into two evenings, with the committee meeting just before the branch', () => {
     expect(arranged.gatherings.map(({ day, start, minutes, kinds }) => ({ day, start, minutes, kinds }))).toEqual([
       { day: '2026-11-28', start: '18:30', minutes: 60, kinds: ['COMMITTEE_MEETING'] },
       { day: '2026-11-28', start: '19:30', minutes: 120, kinds: ['THEME_DAY', 'GENERAL_MEETING'] },
@@ -85,7 +85,7 @@ describe('the end of a year', () => {
     expect(arranged.served).toBe(7)
   })
 
-  test('each says in one sentence what it meets, by which article, and why that day', () => {
+  test('each proposal names its duties, their articles and the reason for its date', () => {
     expect(arranged.gatherings[1]).toMatchObject({
       title: { zh: '11月主题党日、支部党员大会' },
       place: '学习室',
@@ -99,7 +99,7 @@ describe('the end of a year', () => {
     expect(arranged.gatherings[3]?.agenda.map(({ zh }) => zh)).toContain('批评和自我批评')
   })
 
-  test('accepted, nothing more is proposed', () => {
+  test('nothing more is proposed once the proposals are accepted', () => {
     const gatherings = arranged.gatherings.map(({ day, start, kinds, groupId }, n) =>
       planned(String(n), `${day}T${start}:00+08:00`, kinds, { groupId }),
     )
@@ -107,7 +107,7 @@ describe('the end of a year', () => {
   })
 })
 
-test('what is planned and not yet told of takes what it can carry, and no gathering more is made', () => {
+test('adds a duty to a planned, unannounced gathering instead of creating another', () => {
   const gatherings = [planned('党日', '2026-12-11T19:30:00+08:00', ['THEME_DAY'])]
   const { gatherings: made, additions } = arrange(asked({ duties: fourthQuarter.slice(1, 3), gatherings }))
   expect(made).toEqual([])
@@ -115,14 +115,14 @@ test('what is planned and not yet told of takes what it can carry, and no gather
   expect(additions[0]?.why.zh).toContain('加到12月11日已安排的“活动党日”里，不用另开一次')
 })
 
-test('what members were told of is not changed behind their backs, but counts', () => {
+test('an announced gathering counts towards duties but is not changed', () => {
   const gatherings = [planned('党日', '2026-12-11T19:30:00+08:00', ['THEME_DAY'], { state: 'NOTIFIED' })]
   const { gatherings: made, additions } = arrange(asked({ duties: fourthQuarter.slice(1, 3), gatherings }))
   expect(additions).toEqual([])
   expect(made.map(({ kinds }) => kinds)).toEqual([['GENERAL_MEETING']])
 })
 
-test('each group meets by itself, on the evening on which all meet', () => {
+test("each group gets its own meeting on the evening of the branch's gathering", () => {
   const groups = [
     { id: 'a', name: '第一党小组' },
     { id: 'b', name: '第二党小组' },
@@ -136,7 +136,7 @@ test('each group meets by itself, on the evening on which all meet', () => {
   ])
 })
 
-test('on the last evening of a month there is still one gathering, and what no day is left for is said', () => {
+test('on the last day of a month, proposes that day and reports the duties that no longer fit', () => {
   const duties = [duty('THEME_DAY', '2026-11-01'), duty('COMMITTEE_MEETING', '2026-11-01', 3)]
   const { gatherings, unmet, served } = arrange(asked({ today: '2026-11-30', duties }))
   expect(gatherings.map(({ day }) => day)).toEqual(['2026-11-30', '2026-11-30'])
@@ -146,7 +146,7 @@ test('on the last evening of a month there is still one gathering, and what no d
   expect(served).toBe(2)
 })
 
-test('a fixed day in a holiday is not proposed, and a planned one is shown a better day', () => {
+test('avoids a fixed day that is a holiday, and suggests a better day for a gathering planned on it', () => {
   const today = '2026-09-10'
   const calendar = calendarOf(today, '2026-10-31', { county: '532530', market: null })
   const habits = [
@@ -168,7 +168,7 @@ test('a fixed day in a holiday is not proposed, and a planned one is shown a bet
   expect(betterDay({ ...sitting, day: '2026-10-09' }, { from: '2026-10-01', until: '2026-10-31' }, around)).toBeUndefined()
 })
 
-test('market days are sought or avoided as the branch wishes', () => {
+test("prefers or avoids market days according to the branch's setting", () => {
   const calendar = calendarOf('2026-11-25', '2026-12-31', { county: '532530', market: { by: 'EVERY', days: 6, from: '2026-12-01' } })
   const duties = [duty('THEME_DAY', '2026-12-01')]
   const habits = [
@@ -183,7 +183,7 @@ describe('the fewest days', () => {
   const days = fc
     .array(fc.record({ n: fc.integer({ min: 0, max: 13 }), cost: fc.integer({ min: 0, max: 9 }) }), { minLength: 1, maxLength: 9 })
     .map((some) => [...new Map(some.map(({ n, cost }) => [n, { day: addDays(first, n), cost }])).values()])
-  /** Stretches that lie inside one another: halves of halves. */
+  /** Nested date ranges, made by repeated halving. */
   const want = fc
     .record({ level: fc.integer({ min: 0, max: 3 }), place: fc.integer({ min: 0, max: 7 }), times: fc.integer({ min: 1, max: 3 }) })
     .map(({ level, place, times }): Want => {
@@ -203,7 +203,7 @@ describe('the fewest days', () => {
       return within(chosen) >= Math.min(times, within(all))
     })
 
-  test('are as few as the best of all choices, and cost as little as the best of the fewest', () => {
+  test('match a brute-force search in number of days and in cost', () => {
     fc.assert(
       fc.property(days, fc.array(want, { maxLength: 6 }), (all, wants) => {
         const chosen = all.filter(({ day }) => fewestDays(wants, all).includes(day))
@@ -219,16 +219,16 @@ describe('the fewest days', () => {
     )
   }, 60_000)
 
-  test('stretches that cross are a mistake of the program', () => {
+  test('cannot be chosen for partly overlapping ranges', () => {
     const crossing = [
       { from: '2026-12-01', until: '2026-12-05', times: 1 },
       { from: '2026-12-03', until: '2026-12-09', times: 1 },
     ]
-    expect(() => fewestDays(crossing, [])).toThrow('stretches cross')
+    expect(() => fewestDays(crossing, [])).toThrow('date ranges partly overlap')
   })
 })
 
-describe('whatever is open and planned', () => {
+describe('for any duties and planned gatherings', () => {
   const kinds = Object.keys(ruleOf) as GatheringKind[]
   const base = asked({ today: '2026-10-01' })
   const some = fc.record({
@@ -247,7 +247,7 @@ describe('whatever is open and planned', () => {
     ),
   })
 
-  test('after accepting, every duty that has a day left is served; of each people no gathering could be left out', () => {
+  test('the proposals cover every duty that is still possible, and none is redundant', () => {
     fc.assert(
       fc.property(some, ({ today, duties: picked, gatherings: rows }) => {
         const duties = picked.map(({ kind, month }) => duty(kind, month))
@@ -280,7 +280,7 @@ describe('whatever is open and planned', () => {
   }, 60_000)
 })
 
-test('every kind that a rule asks for has words', () => {
+test('every meeting rule has an activity label', () => {
   for (const { ruleId } of Object.values(ruleOf)) expect(activityOf(ruleId).zh).not.toBe('')
 })
 
@@ -289,7 +289,7 @@ test.each([
   ['党课：普志华', '普志华'],
   ['Lecture: 普志华', '普志华'],
   ['党课之后清理水渠', undefined],
-])('an agenda says who lectures: %s', (title, name) => {
+])('parses the lecturer from the agenda item %s', (title, name) => {
   expect(lecturerIn(title)).toBe(name)
   if (name !== undefined) expect([lectureBy(name).zh, lectureBy(name).en]).toContain(title)
 })

@@ -1,7 +1,7 @@
 /**
- * 本季度还缺的，最省事地安排好: what is still missing, with as few gatherings as possible. First what is planned already takes what it can
- * carry; then the fewest new days that serve the rest (`fewestDays`, exact), and of these the ones that suit best. The same function on the
- * phone without a network and in the server; it proposes, a person decides.
+ * Proposes the fewest gatherings that cover a branch's open duties (本季度还缺的，最省事地安排好). It first adds duties to planned
+ * gatherings. For the rest, `fewestDays` finds the fewest new days with the lowest cost. Runs on the server and offline on the phone. A
+ * user must accept the proposals.
  */
 import {
   type Clash,
@@ -32,17 +32,17 @@ import { agendaFor, type Reason, titleFor, whyAddition, whyGathering, whyUnmet }
 import type { CalendarDay } from '../calendar.ts'
 import { nationalDefault, rule, type LocalizedText, type RuleContext, wording } from '../rule.ts'
 
-/** When and where these people usually meet. */
+/** When and where an audience usually meets. */
 export interface Habit {
   people: People
-  /** The usual days within the time planned for; none known: the weekday of PLAN-DAY. */
+  /** The usual dates within the planning period. If empty, the weekday in PLAN-DAY is preferred. */
   days: readonly string[]
   start: string
-  /** Of one segment, each further one takes its usual time; null: all by PLAN-DAY. */
+  /** Duration of the first segment; further segments take the default. If null, all take the default in PLAN-DAY. */
   minutes: number | null
   mode: 'ONSITE' | 'HYBRID' | 'ONLINE'
   place: string
-  /** It was set as a fixed day, and not only observed. */
+  /** True for a configured fixed day, false for a pattern inferred from past gatherings. */
   fixed: boolean
 }
 
@@ -50,10 +50,10 @@ export interface Asked {
   today: string
   /** Six-digit code of the branch's county. */
   county: string
-  /** The last day planned for: of the quarter, or of the year. */
+  /** Last day of the planning period: the end of the quarter or year. */
   until: string
   duties: readonly AskedDuty[]
-  /** All of the branch that touch this time. */
+  /** All of the branch's gatherings in the relevant periods. */
   gatherings: readonly KnownGathering[]
   groups: readonly { id: string; name: string }[]
   /** From today to `until`. */
@@ -75,7 +75,7 @@ export interface ProposedGathering extends Sitting {
   clashes: Clash[]
 }
 
-/** Kinds to be added to a gathering that is planned and not yet told of. */
+/** Kinds to add to a planned gathering that has not been announced yet. */
 export interface ProposedAddition {
   gatheringId: string
   title: string
@@ -90,10 +90,11 @@ export interface Arrangement {
   gatherings: ProposedGathering[]
   additions: ProposedAddition[]
   unmet: (Reason & { why: LocalizedText })[]
-  /** Needs served; a duty that asks twice is two. */
+  /** Number of required meetings covered. A duty that needs two meetings counts twice. */
   served: number
 }
 
+/** Proposes new gatherings and additions to planned ones, and lists the duties that no longer fit. */
 export function arrange(asked: Asked): Arrangement {
   const needs = needsOf(asked)
   const around: Surroundings = {
@@ -104,7 +105,7 @@ export function arrange(asked: Asked): Arrangement {
     proposed: [],
     marketWish: asked.marketWish,
   }
-  // All first: the committee and the groups meet on the same day where they can, so that nobody comes twice.
+  // `ALL` sorts first. The committee and groups can then meet on the same day, so that members travel only once.
   const inTurn = [...new Set(needs.map(({ people }) => people))].toSorted()
   return inTurn.reduce<Arrangement>(
     (sofar, people) => {
@@ -131,7 +132,7 @@ interface Filled {
   meets: Reason[]
 }
 
-/** One round of needs of the same people. */
+/** Plans the needs of one audience. */
 function arrangeFor(people: People, needs: readonly Need[], asked: Asked, around: Surroundings): Arrangement {
   const when = { on: asked.today, at: asked.county }
   const hosts = asked.gatherings
@@ -144,7 +145,7 @@ function arrangeFor(people: People, needs: readonly Need[], asked: Asked, around
     .map(({ day }) => ({ day, cost: costOf(people, day, habit, around) }))
   const wants = left.flatMap(({ need: { from, until }, times }) => (times > 0 ? [{ from, until, times }] : []))
   const days = fewestDays(wants, costs).map((day): Filled => ({ day, gathering: undefined, meets: [] }))
-  // The shortest stretches choose first: what may be held any time of the year goes where it is quiet.
+  // Assign the tightest date ranges first, so that annual duties go to the least busy days.
   const unmet = left
     .toSorted((a, b) => (`${a.need.until}${b.need.from}` < `${b.need.until}${a.need.from}` ? -1 : 1))
     .flatMap(({ need, times }) => {
@@ -162,7 +163,10 @@ function arrangeFor(people: People, needs: readonly Need[], asked: Asked, around
 
 const kindsIn = ({ gathering, meets }: Filled): string[] => [...(gathering?.kinds ?? []), ...meets.map(({ kind }) => kind)]
 
-/** Gives up to `times` of these days the kind: beside its partner, else where there is least, else the earliest. @returns how many */
+/**
+ * Adds the kind to up to `times` days. Prefers a day with its paired kind, then the least busy, then the earliest.
+ * @returns the number of days used
+ */
 function fill(days: Filled[], { kind, from, until, duty }: Need, times: number): number {
   const partner = partnerOf(kind)
   const free = days
@@ -181,7 +185,7 @@ function habitOf(people: People, { habits }: Asked): Habit {
   return own ?? { ...plain, people, days: [], fixed: false }
 }
 
-/** How little a day suits these people. The committee and the groups like the days on which all meet anyway. */
+/** Returns a day's cost for an audience; lower is better. The committee and groups prefer days when the whole branch meets. */
 function costOf(people: People, day: string, habit: Habit, around: Surroundings): number {
   const together = people === 'ALL' || habit.days.length > 0 ? [] : daysOfAll(around)
   const usual = habit.days.length > 0 ? habit.days : together
@@ -198,7 +202,10 @@ const sittingsOfAll = ({ gatherings, proposed, today }: Surroundings): Sitting[]
 
 const daysOfAll = (around: Surroundings): string[] => sittingsOfAll(around).map(({ day }) => day)
 
-/** When: the usual hour; on a day on which all meet, the committee right before and a group right after. */
+/**
+ * Returns start time and duration. If the whole branch meets that day, the committee meets just before and groups just after, unless their
+ * time is fixed.
+ */
 function timesOn(people: People, day: string, habit: Habit, kinds: number, around: Surroundings): { start: string; minutes: number } {
   const minutes = habit.minutes === null ? minutesFor(kinds) : habit.minutes + minutesFor(kinds - 1)
   const all = people === 'ALL' ? undefined : sittingsOfAll(around).find((sitting) => sitting.day === day)
@@ -238,14 +245,14 @@ function addition({ day, gathering, meets }: Filled, when: RuleContext): Propose
   return [{ gatheringId, title, day, kinds, meets, agenda: agendaFor(kinds), why: whyAddition(meets, title, day, when) }]
 }
 
-/** As PLAN-TOGETHER names them: the theme day first. */
+/** Sorts kinds in the order of PLAN-TOGETHER, with the theme day first. */
 function inOrder(kinds: readonly GatheringKind[]): GatheringKind[] {
   const order = rule('PLAN-TOGETHER', nationalDefault).params['together']
   const place = (kind: string) => (Array.isArray(order) ? order.indexOf(kind) : 0)
   return kinds.toSorted((a, b) => place(a) - place(b))
 }
 
-/** A day of the same stretch that suits clearly better, for a gathering something speaks against; undefined when there is none. */
+/** For a gathering with clashes, finds the day in the range with the lowest clash cost. Undefined if no day is better. */
 export function betterDay(
   sitting: Sitting,
   stretch: { from: string; until: string },

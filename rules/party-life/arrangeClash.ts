@@ -1,4 +1,4 @@
-/** What speaks against a day: holidays, make-up workdays, another gathering of the same people, too little time to tell everybody. */
+/** Finds reasons to avoid a date: holidays, make-up working days, market days, other gatherings of the same people, and short notice. */
 import { dayIn, isAlive, type KnownGathering, type People, peopleOf } from './arrangeNeeds.ts'
 import type { CalendarDay } from '../calendar.ts'
 import { addDays, daysFrom } from '../dates.ts'
@@ -6,15 +6,15 @@ import { count, nationalDefault, rule, type LocalizedText } from '../rule.ts'
 
 export interface Clash {
   what: 'HOLIDAY' | 'LOCAL_HOLIDAY' | 'MAKE_UP' | 'SAME_PEOPLE' | 'NO_NOTICE' | 'MARKET'
-  /** How much it speaks against the day. Source: PLAN-DAY. */
+  /** The penalty; higher is worse. Source: PLAN-DAY. */
   cost: number
   sentence: LocalizedText
 }
 
-/** What the branch wishes on market days: hold gatherings then, avoid them, or neither. */
+/** Whether the branch prefers market days, avoids them or has no preference. */
 export type MarketWish = 'SEEK' | 'AVOID' | 'NONE'
 
-/** Something at a time of a day. */
+/** The audience, date and time of a gathering. */
 export interface Sitting {
   people: People
   day: string
@@ -23,7 +23,7 @@ export interface Sitting {
   minutes: number
 }
 
-/** Around which a day is judged. */
+/** The data needed to check a date for clashes. */
 export interface Surroundings {
   today: string
   county: string
@@ -41,7 +41,10 @@ const cost = (name: string): number => {
   return value
 }
 
-/** Everything that speaks against it, the worst first. @param except the gathering it is itself, when that is moved */
+/**
+ * Lists a time slot's clashes, worst first.
+ * @param except id of the gathering being moved, so that it does not clash with itself
+ */
 export function clashesOf(sitting: Sitting, around: Surroundings, except?: string): Clash[] {
   const found = [...ofDay(sitting.day, around), ...ofPeople(sitting, around, except)]
   return found.toSorted((a, b) => b.cost - a.cost)
@@ -97,10 +100,10 @@ function ofPeople(sitting: Sitting, { today, gatherings, proposed }: Surrounding
     }))
 }
 
-/** Everybody is among all; a member of the committee may be in any group; two groups have nobody in common. */
+/** Any two audiences can share members, except two different groups. */
 const isSamePeople = (a: People, b: People) => a === b || !(a.startsWith('GROUP') && b.startsWith('GROUP'))
 
-/** Two gatherings of the very same people on one day could be one; of others, only those at the same time are in each other's way. */
+/** Gatherings of the same audience clash on the same day, because they could be merged. Others clash only if their times overlap. */
 function meets(a: Sitting, b: Sitting): boolean {
   if (a.day !== b.day) return false
   if (a.people === b.people) return true
@@ -108,7 +111,7 @@ function meets(a: Sitting, b: Sitting): boolean {
   return from < other + b.minutes && other < from + a.minutes
 }
 
-/** The usual length where none is set. Source: PLAN-DAY. */
+/** Returns the default duration for a number of segments. Source: PLAN-DAY. */
 export const minutesFor = (kinds: number): number => kinds * count('PLAN-DAY', 'minutesEach', nationalDefault)
 
 export function sittingOf(gathering: KnownGathering): Sitting {
@@ -120,13 +123,13 @@ export function sittingOf(gathering: KnownGathering): Sitting {
 
 const minutesOf = (time: string) => Number(time.slice(0, 2)) * 60 + Number(time.slice(3))
 
-/** `19:30` and so many minutes; stays within the day. */
+/** Adds minutes to a time such as `19:30`, clamped to the same day. */
 export function timeAfter(time: string, minutes: number): string {
   const sum = Math.min(23 * 60 + 59, Math.max(0, minutesOf(time) + minutes))
   return `${String(Math.trunc(sum / 60)).padStart(2, '0')}:${String(sum % 60).padStart(2, '0')}`
 }
 
-/** How far a day is from the usual one of its month, as a cost. */
+/** Returns the cost of a day's distance from the nearest usual day. */
 export function costAway(day: string, usual: readonly string[]): number {
   if (usual.length === 0) return 0
   const nearest = Math.min(...usual.map((each) => (each < day ? daysFrom(each, day) : daysFrom(day, each)) - 1))

@@ -1,19 +1,19 @@
 /**
- * The fewest days that serve a number of wants, and among the fewest the best. A want asks for so many different days in a stretch of
- * the calendar; months, quarters and years lie inside one another, so the stretches never cross, and the answer is exact: for each
- * stretch the cheapest choice of 0, 1, 2 … days is put together from those of the stretches inside it.
+ * Finds the fewest days that meet all requirements, and among those the cheapest. A requirement needs a number of distinct days in a date
+ * range. Months, quarters and years are nested and never partly overlap, so dynamic programming gives an exact result: each range combines
+ * the cheapest choices of 0, 1, 2 … days from the ranges inside it.
  */
 
 export interface Want {
   from: string
   until: string
-  /** So many different days. */
+  /** Number of distinct days required. */
   times: number
 }
 
 export interface DayCost {
   day: string
-  /** How little the day suits; the smaller the better, never negative. */
+  /** Lower is better; never negative. */
   cost: number
 }
 
@@ -24,12 +24,12 @@ interface Stretch {
   inside: Stretch[]
 }
 
-/** The best choice of so many days; `undefined` at a number that cannot be. */
+/** The cheapest choice for each number of days (the index); `undefined` if that number is not feasible. */
 type Choices = ({ cost: number; days: string[] } | undefined)[]
 
 /**
- * Days in order. A want that asks for more days than its stretch has gets all of them.
- * @throws RangeError on stretches that cross
+ * Returns the chosen days in order. A requirement for more days than its range has gets all of them.
+ * @throws RangeError if ranges partly overlap
  */
 export function fewestDays(wants: readonly Want[], days: readonly DayCost[]): string[] {
   const whole = nest(wants)
@@ -39,7 +39,7 @@ export function fewestDays(wants: readonly Want[], days: readonly DayCost[]): st
   return (fewest?.days ?? []).toSorted()
 }
 
-/** Stretches inside one another, below one that holds everything. */
+/** Builds the tree of nested ranges, under a root that covers all dates. */
 function nest(wants: readonly Want[]): Stretch {
   const whole: Stretch = { from: '', until: '~', times: 0, inside: [] }
   const longestFirst = wants.toSorted((a, b) => (a.from === b.from ? (a.until < b.until ? 1 : -1) : a.from < b.from ? -1 : 1))
@@ -55,7 +55,7 @@ function place(stretch: Stretch, want: Want): void {
   const last = stretch.inside.at(-1)
   if (last === undefined || last.until < want.from) stretch.inside.push({ ...want, inside: [] })
   else if (last.until >= want.until) place(last, want)
-  else throw new RangeError(`stretches cross: ${last.from}–${last.until} and ${want.from}–${want.until}`)
+  else throw new RangeError(`date ranges partly overlap: ${last.from}–${last.until} and ${want.from}–${want.until}`)
 }
 
 function choicesIn({ from, until, times, inside }: Stretch, days: readonly DayCost[], most: number): Choices {
@@ -66,7 +66,7 @@ function choicesIn({ from, until, times, inside }: Stretch, days: readonly DayCo
   return together.map((choice, n) => (n < least ? undefined : choice))
 }
 
-/** The cheapest 0, 1, 2 … of these days; of two alike the earlier one. */
+/** Returns the cheapest 0, 1, 2 … of these days. On equal cost, the earlier day wins. */
 function cheapest(days: readonly DayCost[], most: number): Choices {
   const inOrder = days.toSorted((a, b) => a.cost - b.cost || (a.day < b.day ? -1 : 1)).slice(0, most)
   const choices: Choices = [{ cost: 0, days: [] }]
@@ -78,7 +78,7 @@ function cheapest(days: readonly DayCost[], most: number): Choices {
   return choices
 }
 
-/** The best choices of two stretches side by side. */
+/** Combines the cheapest choices of two disjoint ranges. */
 function join(left: Choices, right: Choices, most: number): Choices {
   const joined: Choices = Array.from({ length: Math.min(most, left.length + right.length - 2) + 1 }, () => undefined)
   left.forEach((a, i) => {

@@ -1,14 +1,14 @@
-/** What is still to be arranged: open duties less what is planned already, and what the branch does by habit beyond them. */
+/** Lists the meetings still to plan: open duties that no planned gathering covers, plus the branch's customary meetings. */
 import { dayOf } from '../dates.ts'
 import { type GatheringKind, kindOf } from './gatheringKinds.ts'
 import { periodOf } from '../periods.ts'
 import { isAhead, isGoing } from './phases.ts'
 import { nationalDefault, rule, type RuleContext } from '../rule.ts'
 
-/** A duty as planning looks at it. */
+/** The fields of a duty that planning needs. */
 export interface AskedDuty {
   ruleId: string
-  /** Null where no gathering meets it. */
+  /** Null if the duty is not met by a gathering. */
   kind: GatheringKind | null
   period: string
   periodStart: string
@@ -32,7 +32,7 @@ export interface KnownGathering {
   mode?: 'ONSITE' | 'HYBRID' | 'ONLINE'
 }
 
-/** Something to be held beyond the duties: by habit, or as last year. */
+/** A meeting that no duty requires, but that the branch holds by habit or held last year. */
 export interface Wish {
   kind: GatheringKind
   groupId: string | null
@@ -40,7 +40,7 @@ export interface Wish {
   until: string
 }
 
-/** Who comes: the whole branch, its committee, or one group (by its id; empty when it is not known which). */
+/** The audience: the whole branch, its committee, or one group. The group id is empty if unknown. */
 export type People = 'ALL' | 'COMMITTEE' | `GROUP:${string}`
 
 export interface Need {
@@ -49,13 +49,13 @@ export interface Need {
   from: string
   until: string
   times: number
-  /** The duty it meets; null for a wish. */
+  /** Null for a customary meeting. */
   duty: { ruleId: string; period: string } | null
 }
 
 const strings = (value: unknown): string[] => (Array.isArray(value) ? value.filter((each) => typeof each === 'string') : [])
 
-/** Who is expected at this kind. */
+/** Returns the audience for a kind of gathering. */
 export function peopleAt(kind: string, groupId: string | null): People {
   const people = kindOf(kind)?.people
   return people === 'COMMITTEE' ? people : people === 'GROUP' ? `GROUP:${groupId ?? ''}` : 'ALL'
@@ -63,14 +63,14 @@ export function peopleAt(kind: string, groupId: string | null): People {
 
 export const peopleOf = ({ kinds, groupId }: Pick<KnownGathering, 'kinds' | 'groupId'>): People => peopleAt(kinds[0] ?? '', groupId)
 
-/** The kind usually held together with this one. */
+/** Returns the kind that is usually held together with this one. */
 export function partnerOf(kind: string): string | undefined {
   const { pairs } = rule('PLAN-TOGETHER', nationalDefault).params
   const pair = (Array.isArray(pairs) ? pairs : []).map(strings).find((each) => each.includes(kind))
   return pair?.find((each) => each !== kind)
 }
 
-/** Will it still be held and counted? One that was planned for a day gone by and never begun will not. */
+/** Returns whether a gathering is still expected to count. A gathering whose date has passed without starting is not. */
 export const isAlive = ({ state, plannedStart }: KnownGathering, today: string): boolean =>
   isGoing(state) || (isAhead(state) && dayIn(plannedStart) >= today)
 
@@ -86,7 +86,7 @@ interface Asked {
   wishes: readonly Wish[]
 }
 
-/** All needs whose time ends by `until`, those of duties first. */
+/** Lists the needs whose period ends by `until`, with duties first. */
 export function needsOf({ today, county, until, duties, gatherings, groups, wishes }: Asked): Need[] {
   const alive = gatherings.filter((gathering) => isAlive(gathering, today))
   const owed = duties.flatMap((duty) => (isOpen(duty, today, until) ? needsOfDuty(duty, alive, groups, { on: today, at: county }) : []))
@@ -119,12 +119,12 @@ function needsOfDuty(duty: AskedDuty, alive: readonly KnownGathering[], groups: 
   const missing = required - done - planned.length
   if (missing <= 0) return []
   if (kindOf(kind)?.people !== 'GROUP') return [{ ...base, people: peopleAt(kind, null), times: missing }]
-  // Each group owes by itself; those that have one planned are served, of the others as many as are missing.
+  // Each group has its own duty. Skip groups with a planned meeting, and take as many others as are missing.
   const open = groups.filter(({ id }) => !planned.some(({ groupId }) => groupId === id)).slice(0, missing)
   return open.map(({ id }) => ({ ...base, people: peopleAt(kind, id), times: 1 }))
 }
 
-/** Some yearly gatherings generally belong to one quarter (`quarter` in rules.json); while it lies ahead they wait for it. */
+/** Some annual meetings normally take place in one quarter (`quarter` in rules.json). Plan them from its start, unless it has ended. */
 function usualStart({ ruleId, periodStart, periodEnd }: AskedDuty, when: RuleContext): string {
   const { quarter } = rule(ruleId, when).params
   if (typeof quarter !== 'number') return periodStart

@@ -1,4 +1,4 @@
-/** How a proposed gathering is called, what it may be about, and why it is proposed, in words. */
+/** Texts for proposed gatherings: title, default agenda and explanation. */
 import { cite } from '../cite.ts'
 import { shortDay } from '../dates.ts'
 import { type GatheringKind, gatheringKinds } from './gatheringKinds.ts'
@@ -7,21 +7,21 @@ import { type LocalizedText, type RuleContext, within } from '../rule.ts'
 
 const nameOf = (kind: GatheringKind): LocalizedText => within(gatheringKinds[kind])
 
-/** Who lectures stands on the agenda, so that the notice, the record and the printed minutes all say it. */
+/** Formats a lecture's agenda item. It names the lecturer, so that the notice, the record and the printed minutes all show the name. */
 export const lectureBy = (name: string): LocalizedText =>
   name === '' ? { zh: '党课', en: 'Lecture' } : { zh: `党课：${name}`, en: `Lecture: ${name}` }
 
-/** Who lectures, as an item of an agenda says it: empty when it is not said yet, undefined when the item is something else. */
+/** Parses the lecturer from an agenda item. Empty if no lecturer is named; undefined if the item is not a lecture. */
 export function lecturerIn(title: string): string | undefined {
   const found = /^(?:党课|Lecture)(?:$|：|: ?)(.*)$/.exec(title)
   return found === null ? undefined : (found[1] ?? '')
 }
 
-/** What is commonly on the agenda. */
+/** Returns the default agenda for these kinds. */
 export const agendaFor = (kinds: readonly GatheringKind[]): LocalizedText[] =>
   kinds.flatMap((kind): readonly LocalizedText[] => gatheringKinds[kind].agenda)
 
-/** 12月主题党日、支部党员大会. */
+/** Builds a title such as 12月主题党日、支部党员大会. */
 export function titleFor(kinds: readonly GatheringKind[], day: string): LocalizedText {
   const month = Number(day.slice(5, 7))
   return {
@@ -30,16 +30,16 @@ export function titleFor(kinds: readonly GatheringKind[], day: string): Localize
   }
 }
 
-/** A duty as a sentence names it: 第四季度支部党员大会. */
+/** Names a duty with its period: 第四季度支部党员大会. */
 function named(kind: GatheringKind, { period }: { period: string }): LocalizedText {
   const per: Per = period.length === 4 ? 'YEAR' : period.includes('Q') ? 'QUARTER' : 'MONTH'
   const when = nameOfPeriod({ per, id: period, start: '', end: '' })
-  // The year goes without saying where a month or a quarter is named.
+  // Omit the year before a month or a quarter.
   const short = per === 'YEAR' ? when.zh : when.zh.slice('2026年'.length)
   return { zh: `${short}${nameOf(kind).zh}`, en: `${nameOf(kind).en} of ${when.en}` }
 }
 
-/** Where these duties come from, each document once: 《…》第十六条、第十一条. */
+/** Cites the duties' sources, naming each document once: 《…》第十六条、第十一条. */
 function sourcesOf(reasons: readonly Reason[], when: RuleContext): LocalizedText {
   const cited = reasons.flatMap(({ duty }) => (duty === null ? [] : [cite(duty.ruleId, when)]))
   const gather = (citations: readonly string[], and: string) => {
@@ -68,7 +68,7 @@ export interface Reason {
   duty: { ruleId: string; period: string } | null
 }
 
-/** Why it is proposed: what it meets with its articles, and why this day. */
+/** Explains a proposal: the duties it meets, their articles, and the reason for the date. */
 export function whyGathering(reasons: readonly Reason[], because: LocalizedText, when: RuleContext): LocalizedText {
   const owed = reasons.flatMap(({ kind, duty }) => (duty === null ? [] : [named(kind, duty)]))
   const wished = reasons.flatMap(({ kind, duty }) => (duty === null ? [nameOf(kind)] : []))
@@ -87,7 +87,7 @@ export function whyGathering(reasons: readonly Reason[], because: LocalizedText,
   return { zh: `${zh.join('；')}。${by.zh}`, en: `${capital(en.join('; '))}.${by.en}` }
 }
 
-/** Why a kind is added to a gathering that is planned already. */
+/** Explains why a kind is added to a planned gathering. */
 export function whyAddition(reasons: readonly Reason[], title: string, day: string, when: RuleContext): LocalizedText {
   const because = {
     zh: `加到${shortDay(day)}已安排的“${title}”里，不用另开一次`,
@@ -96,7 +96,7 @@ export function whyAddition(reasons: readonly Reason[], title: string, day: stri
   return whyGathering(reasons, because, when)
 }
 
-/** Why something cannot be arranged any more. */
+/** Explains that too few days remain for a need. */
 export const whyUnmet = (reason: Reason, missing: number, when: RuleContext): LocalizedText => {
   const what = reason.duty === null ? nameOf(reason.kind) : named(reason.kind, reason.duty)
   const source = sourcesOf([reason], when)

@@ -1,4 +1,4 @@
-/** The record check and the end it proposes, by examples: advice where a careful colleague would ask, silence where all is plain. */
+/** Tests the plausibility check of meeting records, the proposed end time, and vote evaluation. */
 import { describe, expect, test } from 'vitest'
 import { type Elsewhere, proposedEnd, recordAdvice, type RecordToCheck } from './check.ts'
 import { type Deciders, headsOf, judgeVote, votesAmiss } from './quorumVote.ts'
@@ -32,40 +32,40 @@ const nowhere: Elsewhere = { overlaps: [], texts: [], photos: [] }
 const earlier = (text: string) => ({ ...nowhere, texts: [{ title: '二月的大会', heldOn: '2026-02-20', text }] })
 
 describe('the record check', () => {
-  test('says nothing of a plain record', () => {
+  test('gives no advice for an ordinary record', () => {
     expect(recordAdvice(plain, nowhere)).toEqual([])
   })
 
   test.each<[string, Partial<RecordToCheck>, string]>([
     ['too short', { actualEnd: '2026-03-20T19:39:00+08:00' }, '前后只有 4 分钟'],
     ['too long', { actualStart: '2026-03-20T09:35:00+08:00' }, '前后有 11 小时'],
-    ['an end to come', { now: '2026-03-20T20:00:00+08:00' }, '结束时间还没有到'],
+    ['an end time in the future', { now: '2026-03-20T20:00:00+08:00' }, '结束时间还没有到'],
     ['at night', { actualStart: '2026-03-20T02:00:00+08:00', actualEnd: '2026-03-20T03:00:00+08:00' }, '夜里 2 点'],
     ['another day', { plannedStart: '2026-03-18T19:30:00+08:00' }, '不是同一天'],
     ['no place', { place: '' }, '没有写地点'],
-    ['words from the way that nobody decided on', { undecided: ['盘文亮'] }, '盘文亮在路上发了言，还没有决定算不算到会'],
-    ['nobody signed', { hostSigned: false }, '主持人李阿普还没有签名'],
+    ['a remote contribution with undecided attendance', { undecided: ['盘文亮'] }, '盘文亮在路上发了言，还没有决定算不算到会'],
+    ['no signature of the host', { hostSigned: false }, '主持人李阿普还没有签名'],
     ['absent without a reason', { roster: [{ name: '普阿诺', state: 'ABSENT', expected: true }] }, '普阿诺没有到会'],
     [
-      'few came and the roll was not called to its end',
+      'low attendance with an incomplete roll call',
       {
         roster: Array.from({ length: 50 }, (_, n) => ({ name: `甲${n}`, state: n === 0 ? 'PRESENT_ONSITE' : 'EXPECTED', expected: true })),
       },
       '50 人里只记了 1 人到会，名单记全了吗？,甲1、甲2、甲3、甲4、甲5等 49 人没有到会',
     ],
     [
-      'fewer items than it counts as',
+      'fewer agenda items than segments',
       { segments: [...plain.segments, { zh: '主题党日', en: 'theme day' }] },
       '合开了支部党员大会、主题党日，议题却只有 1 项',
     ],
-  ])('%s', (_what, more, said) => {
+  ])('gives advice for: %s', (_what, more, said) => {
     const advice = recordAdvice({ ...plain, ...more }, nowhere)
     expect(advice.map(({ sentence }) => sentence.zh).join()).toContain(said)
-    // A sentence to think about, never a measure of somebody.
+    // Advice must never read like a score.
     for (const { sentence } of advice) expect(sentence.zh).not.toMatch(/%|分数|得分|相似度/)
   })
 
-  test('knows a text again with other stops, and does not mistake another one for it', () => {
+  test('detects copied minutes despite small edits, and accepts different minutes', () => {
     const own = `${plain.minutes}\n${plain.agenda[0]?.note ?? ''}`
     const said = (text: string) =>
       recordAdvice(plain, earlier(text)).map(({ sentence }) => sentence.zh.includes('几乎一样') || sentence.zh.includes('一模一样'))
@@ -75,30 +75,30 @@ describe('the record check', () => {
   })
 })
 
-describe('a proposed end', () => {
+describe('the proposed end time', () => {
   test.each([
-    ['planned and past', '2026-03-20T21:00:00+08:00', '2026-03-20T22:00:00+08:00', '2026-03-20T13:00:00.000Z'],
-    ['planned and still to come', '2026-03-20T21:00:00+08:00', '2026-03-20T20:10:00+08:00', '2026-03-20T12:10:00.000Z'],
-    ['not planned', null, '2026-03-21T08:00:00+08:00', '2026-03-20T13:00:00.000Z'],
-    ['just begun', null, '2026-03-20T19:30:20+08:00', '2026-03-20T11:31:00.000Z'],
-  ])('%s', (_what, planned, now, end) => {
+    ['the planned end has passed', '2026-03-20T21:00:00+08:00', '2026-03-20T22:00:00+08:00', '2026-03-20T13:00:00.000Z'],
+    ['the planned end is in the future', '2026-03-20T21:00:00+08:00', '2026-03-20T20:10:00+08:00', '2026-03-20T12:10:00.000Z'],
+    ['no end is planned', null, '2026-03-21T08:00:00+08:00', '2026-03-20T13:00:00.000Z'],
+    ['the meeting has just started', null, '2026-03-20T19:30:20+08:00', '2026-03-20T11:31:00.000Z'],
+  ])('when %s', (_what, planned, now, end) => {
     expect(proposedEnd('2026-03-20T19:30:00+08:00', planned, now)).toBe(end)
   })
 })
 
-describe('a vote while it is typed', () => {
+describe('a vote', () => {
   const roster = Array.from({ length: 11 }, (_, n) => ({ state: n < 9 ? 'PRESENT_ONSITE' : 'LEAVE', expected: true, hasVote: true }))
   const cast = { kind: 'ORDINARY', ballot: 'HANDS', agree: 6, against: 2, abstain: 1, writtenOpinions: 0, papers: null } as const
 
-  test('passes by more than half of those expected; of a committee by its own rule', () => {
+  test('passes with a majority of the expected voters, and a branch committee uses its own rule', () => {
     const heads = headsOf(roster)
     expect(judgeVote(cast, heads, by('MEMBERS'))).toMatchObject({ passed: true, eligible: 11, present: 9, ruleId: 'MEET-GENERAL-Q' })
     expect(judgeVote({ ...cast, agree: 5 }, heads, by('MEMBERS'))).toMatchObject({ passed: false })
     expect(judgeVote(cast, heads, by('BRANCH_COMMITTEE'))).toMatchObject({ passed: true, ruleId: 'MEET-COMMITTEE-PASS' })
   })
 
-  // Was: a township's committee was held to the article on committees of branches, also when it decided on cadres.
-  test('in a committee above branches needs two thirds present to decide on cadres, and no number for anything else', () => {
+  // The article on branch committees must not be applied to a township's committee.
+  test('in a committee above branch level needs two thirds present for cadre decisions, and no quorum otherwise', () => {
     const few = headsOf(roster.map((row, n) => ({ ...row, state: n < 7 ? 'PRESENT_ONSITE' : 'LEAVE' })))
     expect(judgeVote({ ...cast, kind: 'CADRE' }, few, by('COMMITTEE'))).toMatchObject({ passed: false, ruleId: 'CADRE-QUORUM' })
     expect(judgeVote({ ...cast, kind: 'CADRE' }, headsOf(roster), by('COMMITTEE')).passed).toBe(true)
@@ -106,7 +106,7 @@ describe('a vote while it is typed', () => {
     expect(judgeVote({ ...cast, agree: 0 }, headsOf([]), by('COMMITTEE')).passed).toBe(false)
   })
 
-  test('does not add up when more came back than was given, or more was cast than came back', () => {
+  test('is invalid with more ballots returned than issued, or more votes than ballots or voters', () => {
     const heads = headsOf(roster)
     const secret = { ...cast, ballot: 'SECRET_PAPER' } as const
     expect(votesAmiss({ ...secret, papers: { given: 9, returned: 9, invalid: 0 } }, heads)).toBeUndefined()

@@ -1,15 +1,15 @@
 /**
- * Record check before confirmation: what a careful colleague would point at. Advice in sentences, for the secretary only; nothing is
- * counted, kept or passed on, and nothing of it hinders confirming. Numbers come from RECORD-CHECK.
+ * Plausibility check of a meeting record before confirmation. The advice is shown only to the secretary. It is not scored, stored or
+ * forwarded, and never blocks confirmation. Thresholds come from RECORD-CHECK.
  */
 import { cite } from '../cite.ts'
 import { isFew } from './quorum.ts'
 import { count, nationalDefault, rule, type LocalizedText, type RuleContext } from '../rule.ts'
 
-/** A record as far as it is looked at. Moments are ISO 8601. */
+/** The fields of a record that are checked. Moments are ISO 8601. */
 export interface RecordToCheck {
   now: string
-  /** The day and the county it was held in. */
+  /** The meeting's date and county. */
   when: RuleContext
   plannedStart: string
   actualStart: string | null
@@ -17,24 +17,24 @@ export interface RecordToCheck {
   place: string
   hostName: string
   hostSigned: boolean
-  /** What it counts as, by name. */
+  /** The names of the meeting's segments. */
   segments: readonly LocalizedText[]
   agenda: readonly { title: string; note: string }[]
   speeches: readonly { gist: string }[]
   minutes: string
   resolutions: number
   roster: readonly { name: string; state: string; expected: boolean }[]
-  /** Who spoke from the way, while nobody has decided whether that counts as taking part. */
+  /** Names of members who contributed while travelling, and whose attendance is still undecided. */
   undecided: readonly string[]
 }
 
-/** What stands elsewhere on record in the same branch. */
+/** Related data from the branch's other records. */
 export interface Elsewhere {
-  /** Gatherings at the same time, with those who are marked present at both. */
+  /** Gatherings at the same time, with the members marked present at both. */
   overlaps: readonly { title: string; heldOn: string; names: readonly string[] }[]
   /** Earlier records, newest first. */
   texts: readonly { title: string; heldOn: string; text: string }[]
-  /** Pictures of this record that another record holds already. */
+  /** Photos of this record that are also attached to another record. */
   photos: readonly { name: string; title: string; heldOn: string }[]
 }
 
@@ -48,10 +48,10 @@ const checking = 'RECORD-CHECK'
 const minuteMilliseconds = 60_000
 const hourMilliseconds = 3_600_000
 
-/** How many earlier records are compared. */
+/** Returns how many earlier records are compared. */
 export const earlierRecords = (): number => count(checking, 'earlierRecords', nationalDefault)
 
-/** What is worth a second look; empty when nothing is. */
+/** Lists possible mistakes in a record; empty if there are none. */
 export function recordAdvice(record: RecordToCheck, elsewhere: Elsewhere): Advice[] {
   return [
     ...times(record),
@@ -67,7 +67,7 @@ export function recordAdvice(record: RecordToCheck, elsewhere: Elsewhere): Advic
 
 type Found = Omit<Advice, 'ruleId'> & { ruleId?: string }
 
-/** The hour of a moment in Asia/Shanghai. */
+/** Returns the hour of a moment in Asia/Shanghai. */
 const hourOf = (moment: string) => new Date(Date.parse(moment) + 8 * hourMilliseconds).getUTCHours()
 
 function times({ now, plannedStart, actualStart, actualEnd }: RecordToCheck): Found[] {
@@ -100,10 +100,10 @@ function times({ now, plannedStart, actualStart, actualEnd }: RecordToCheck): Fo
   return found.map((sentence) => ({ about: 'TIMES' as const, sentence }))
 }
 
-/** So many people are named in a sentence. */
+/** Maximum number of names in one message. */
 const mostNamed = 5
 
-/** These people: the first ones by name, and how many they are. */
+/** Formats the first few names, followed by a count if there are more. */
 function people(names: readonly string[]): LocalizedText {
   const [few, rest] = [names.slice(0, mostNamed), names.length - mostNamed]
   return {
@@ -112,7 +112,7 @@ function people(names: readonly string[]): LocalizedText {
   }
 }
 
-/** Said on the way to the meeting: whether it counts as taking part is for the recorder to decide. */
+/** The recorder must decide whether a contribution sent on the way to the meeting counts as attendance. */
 function fromTheWay({ undecided }: RecordToCheck): Found[] {
   if (undecided.length === 0) return []
   const { zh, en } = people(undecided)
@@ -140,17 +140,17 @@ function overlaps({ overlaps: others }: Elsewhere): Found[] {
   })
 }
 
-/** Letters and figures only: another space or full stop makes no other text. */
+/** Keeps only letters and digits, so that spaces and punctuation do not affect the comparison. */
 const bare = (text: string) => text.toLowerCase().replaceAll(/[^\p{L}\p{N}]/gu, '')
 
-/** Runs of three characters. */
+/** Returns all substrings of three characters. */
 function runsOf(text: string): Set<string> {
   const runs = new Set<string>()
   for (let at = 0; at + 3 <= text.length; at += 1) runs.add(text.slice(at, at + 3))
   return runs
 }
 
-/** Do both texts share this part, in hundredths, of all their runs of three characters? */
+/** Returns whether the Jaccard similarity of the two texts' trigrams is at least `percent`. */
 function alike(one: ReadonlySet<string>, other: string, percent: number): boolean {
   const runs = runsOf(other)
   const [few, many] = one.size < runs.size ? [one, runs] : [runs, one]
@@ -160,7 +160,7 @@ function alike(one: ReadonlySet<string>, other: string, percent: number): boolea
   return shared * 100 >= (one.size + runs.size - shared) * percent
 }
 
-/** What was written, as one text: the minutes and what stands under each item and each speaker. */
+/** Joins the minutes, agenda notes and speech summaries into one text. */
 export const textOf = ({ minutes, agenda, speeches }: Pick<RecordToCheck, 'minutes' | 'agenda' | 'speeches'>): string =>
   [minutes, ...agenda.map(({ note }) => note), ...speeches.map(({ gist }) => gist)].join('\n')
 
@@ -193,7 +193,7 @@ function samePhotos({ photos }: Elsewhere): Found[] {
   }))
 }
 
-/** Few of those without a reason to be away came: most often the roll was not called to its end. */
+/** Low attendance among members without leave usually means that the roll call is incomplete. */
 function heads({ roster }: RecordToCheck): Found[] {
   const expected = roster.filter((row) => row.expected && row.state !== 'LEAVE' && row.state !== 'EXCUSED_LONG_TERM')
   const present = expected.filter(({ state }) => state.startsWith('PRESENT')).length
@@ -209,7 +209,7 @@ function heads({ roster }: RecordToCheck): Found[] {
   ]
 }
 
-/** What a record should say (MEET-RECORD), and whether it does. */
+/** For each field required by MEET-RECORD, tests whether the record has it. */
 const said: Record<string, (record: RecordToCheck) => boolean> = {
   time: ({ actualStart, actualEnd }) => actualStart !== null && actualEnd !== null,
   place: ({ place }) => place.trim() !== '',
@@ -246,7 +246,7 @@ function parts(record: RecordToCheck): Found[] {
   })
 }
 
-/** One item at least for each thing the gathering counts as. */
+/** A combined gathering needs at least one agenda item per segment. */
 function lines({ segments, agenda }: RecordToCheck): Found[] {
   const items = agenda.filter(({ title, note }) => title.trim() !== '' || note.trim() !== '').length
   if (items >= segments.length || segments.length < 2) return []
@@ -262,11 +262,14 @@ function lines({ segments, agenda }: RecordToCheck): Found[] {
   ]
 }
 
-/** A record that has no end yet: when it was planned to end or after the usual time, but never in the future. @returns ISO 8601 */
+/**
+ * Proposes an end time: the planned end, or else the start plus the usual duration, but no later than `now`.
+ * @returns ISO 8601
+ */
 export function proposedEnd(start: string, plannedEnd: string | null, now: string): string {
   const from = Date.parse(start)
   const planned = plannedEnd === null ? 0 : Date.parse(plannedEnd)
   const usual = planned > from ? planned : from + count(checking, 'usualMinutes', nationalDefault) * minuteMilliseconds
-  // What is written up within the minute in which it began has lasted that minute.
+  // A meeting lasts at least one minute, even if it is recorded right after its start.
   return new Date(Math.max(Math.min(usual, Date.parse(now)), from + minuteMilliseconds)).toISOString()
 }

@@ -1,4 +1,4 @@
-/** Given a branch and what is on record, when the calendar moves, then its duties are in these states and say why. */
+/** Tests the state and explanation of a branch's duties for given records and dates. */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { addDays } from '../dates.ts'
@@ -32,7 +32,7 @@ const held = (kind: string, heldOn: string, more: Partial<OnRecord> = {}): OnRec
 
 const find = (duties: OwedDuty[], ruleId: string, period: string) => duties.find((d) => d.ruleId === ruleId && d.period === period)
 
-/** The duty of this rule and period. */
+/** Returns the duty for one rule and period. */
 function duty(ruleId: string, period: string, today: string, record: OnRecord[] = [], organisation = branch): OwedDuty {
   const found = find(dutiesOf(organisation, record, today), ruleId, period)
   if (found === undefined) throw new Error(`no duty ${ruleId} ${period}`)
@@ -59,8 +59,7 @@ describe('a quarter without a general meeting', () => {
   })
 })
 
-// Was: every branch of a township in default for the months before its lists began.
-test('nothing is missed of the time before a branch kept its records here, what is on record of it counts, and what is open stays so', () => {
+test('periods before a branch started keeping records are never missed, but can be met or still open', () => {
   const begun = { ...branch, recordsFrom: '2026-02-10' }
   const judged = (period: string, today = '2026-04-08', record: OnRecord[] = []) => duty('MEET-THEME', period, today, record, begun)
   expect(judged('2026-01')).toMatchObject({
@@ -73,13 +72,13 @@ test('nothing is missed of the time before a branch kept its records here, what 
   expect(judged('2026-03', '2026-04-08').state).toBe('MISSED')
 })
 
-test('a month is urgent in its last ten days', () => {
+test("a monthly duty is DUE_SOON from ten days before the month's end", () => {
   expect(duty('MEET-THEME', '2026-03', '2026-03-20').state).toBe('UPCOMING')
   expect(duty('MEET-THEME', '2026-03', '2026-03-21').state).toBe('DUE_SOON')
 })
 
-describe('a meeting on record', () => {
-  test('meets the duty, and the duty names it', () => {
+describe('a recorded meeting', () => {
+  test('meets the duty and is linked from it', () => {
     const meeting = held('GENERAL_MEETING', '2026-03-31')
     expect(duty('MEET-GENERAL', '2026-Q1', '2026-04-08', [meeting])).toMatchObject({
       state: 'MET',
@@ -89,7 +88,7 @@ describe('a meeting on record', () => {
     })
   })
 
-  test('of the next day does not, and one that was not valid does not and is mentioned', () => {
+  test("does not count after the period's end or without a quorum, which the message mentions", () => {
     const record = [held('GENERAL_MEETING', '2026-04-01'), held('GENERAL_MEETING', '2026-03-02', { valid: false })]
     expect(duty('MEET-GENERAL', '2026-Q1', '2026-04-08', record)).toMatchObject({
       state: 'MISSED',
@@ -100,7 +99,7 @@ describe('a meeting on record', () => {
     })
   })
 
-  test('entered late is met late, and says so; with one in time it is simply met', () => {
+  test('entered late gives MET_LATE_ENTRY, unless another was entered in time', () => {
     const late = held('THEME_DAY', '2026-03-05', { lateEntry: true })
     expect(duty('MEET-THEME', '2026-03', '2026-04-08', [late])).toMatchObject({
       state: 'MET_LATE_ENTRY',
@@ -110,7 +109,7 @@ describe('a meeting on record', () => {
     expect(duty('MEET-THEME', '2026-03', '2026-04-08', [late, held('THEME_DAY', '2026-03-20')]).state).toBe('MET')
   })
 
-  test('to which few came meets it where no rule states a minimum, and that is said', () => {
+  test('with low attendance meets a duty that has no quorum, with a note', () => {
     const few = held('THEME_DAY', '2026-03-05', { few: true })
     expect(duty('MEET-THEME', '2026-03', '2026-04-08', [few])).toMatchObject({
       state: 'MET',
@@ -118,7 +117,7 @@ describe('a meeting on record', () => {
     })
   })
 
-  test('of several segments counts for each of its duties', () => {
+  test("with several segments counts towards each segment's duty", () => {
     const id = 'one gathering'
     const record = ['THEME_DAY', 'GENERAL_MEETING'].map((kind) => held(kind, '2026-03-05', { gatheringId: id }))
     expect(duty('MEET-THEME', '2026-03', '2026-03-06', record).gatheringIds).toEqual([id])
@@ -126,8 +125,8 @@ describe('a meeting on record', () => {
   })
 })
 
-describe('what does not apply', () => {
-  test('without a committee there is one line that says so, and no month asks for its meeting', () => {
+describe('applicability', () => {
+  test('a branch without a committee gets one NOT_APPLICABLE row instead of monthly duties', () => {
     const duties = dutiesOf({ ...branch, committees: [] }, [], '2026-03-15').filter((d) => d.ruleId === 'MEET-COMMITTEE')
     expect(duties).toHaveLength(1)
     expect(duties[0]).toMatchObject({
@@ -138,14 +137,14 @@ describe('what does not apply', () => {
     })
   })
 
-  test('a committee elected in the middle of the month owes from the next one on, and one that sat half of it owes it', () => {
+  test('a committee must meet in a month only if it was in office for at least half of it', () => {
     const since = (from: string) => ({ ...branch, committees: [{ from, until: null }] })
     expect(duty('MEET-COMMITTEE', '2026-02', '2026-03-15', [], since('2026-02-16')).state).toBe('NOT_APPLICABLE')
     expect(duty('MEET-COMMITTEE', '2026-03', '2026-03-15', [], since('2026-02-16')).state).toBe('UPCOMING')
     expect(duty('MEET-COMMITTEE', '2026-02', '2026-03-15', [], since('2026-02-15')).state).toBe('MISSED')
   })
 
-  test('groups owe a meeting each, and a second one of the same group does not stand for another', () => {
+  test("each group must meet, and one group's second meeting does not count for another", () => {
     const groups = [
       { from: '2020-01-01', until: null },
       { from: '2020-01-01', until: null },
@@ -158,7 +157,7 @@ describe('what does not apply', () => {
     expect(duty('MEET-GROUP', '-', '2026-03-25').state).toBe('NOT_APPLICABLE')
   })
 
-  test('a branch founded after the middle of a period owes nothing in it; founded in its first half it does', () => {
+  test('a new branch has duties in a period only if it was founded in the first half', () => {
     const since = (establishedOn: string) => ({ ...branch, establishedOn, committees: [] })
     expect(duty('MEET-THEME', '2026-03', '2026-03-25', [], since('2026-03-17'))).toMatchObject({
       state: 'NOT_APPLICABLE',
@@ -169,7 +168,7 @@ describe('what does not apply', () => {
     expect(find(dutiesOf(since('2026-03-16'), [], '2026-03-25'), 'MEET-THEME', '2026-02')).toBeUndefined()
   })
 
-  test('a dissolved branch owes what it lived through, and nothing any more', () => {
+  test('a dissolved branch keeps its past duties and gets no new ones', () => {
     const ended = { ...branch, dissolvedOn: '2026-02-01' }
     const duties = dutiesOf(ended, [], '2026-03-25')
     expect(find(duties, 'MEET-THEME', '2026-01')?.state).toBe('MISSED')
@@ -177,25 +176,25 @@ describe('what does not apply', () => {
     expect(duties.filter((d) => d.period === '-' && d.state !== 'NOT_APPLICABLE')).toEqual([])
   })
 
-  // Was: merged on the 20th, its theme day cancelled by the very document, and in default from the 1st of the next month.
-  test('what a branch had not yet held when it ended is asked of nobody', () => {
+  // A merger cancels the branch's planned meetings, so they must not count as missed.
+  test('duties still open when a branch is dissolved become NOT_APPLICABLE', () => {
     const ended = { ...branch, dissolvedOn: '2026-03-20' }
     expect(duty('MEET-THEME', '2026-03', '2026-04-25', [], ended)).toMatchObject({ state: 'NOT_APPLICABLE', required: 0 })
     expect(duty('MEET-THEME', '2026-03', '2026-04-25', [held('THEME_DAY', '2026-03-05')], ended)).toMatchObject({ state: 'MET', done: 1 })
     expect(duty('MEET-THEME', '2026-02', '2026-04-25', [], ended).state).toBe('MISSED')
   })
 
-  test('committees above branches have no meetings of this kind', () => {
+  test('committees above branch level have no meeting duties', () => {
     expect(dutiesOf({ ...branch, kind: 'GRASSROOTS_COMMITTEE' }, [], '2026-03-25')).toEqual([])
   })
 
-  test('a temporary branch holds meetings but neither elects nor measures up to thresholds', () => {
+  test('a temporary branch has meeting duties but no election or size duties', () => {
     const duties = dutiesOf({ ...branch, kind: 'TEMP_BRANCH', counts: { full: 60, all: 60 }, term: null }, [], '2026-03-25')
     expect(find(duties, 'MEET-GENERAL', '2026-Q1')?.state).toBe('DUE_SOON')
     expect(duties.some(({ ruleId }) => ruleId.startsWith('ORG-'))).toBe(false)
   })
 
-  test('lectures have no number in the national rule, and none is invented', () => {
+  test('lectures are counted but not required, because the national rule gives no number', () => {
     expect(duty('MEET-LECTURE', '2026', '2026-03-25', [held('PARTY_LECTURE', '2026-02-01')])).toMatchObject({
       state: 'NOT_APPLICABLE',
       required: 0,
@@ -205,8 +204,8 @@ describe('what does not apply', () => {
   })
 })
 
-describe('by the year', () => {
-  test('the organisational life meeting is due from November and prints no unverified article', () => {
+describe('annual duties', () => {
+  test('the organisational life meeting is due from November and cites no unverified article', () => {
     expect(duty('LIFE-ORG-MEETING', '2026', '2026-10-31').state).toBe('UPCOMING')
     expect(duty('LIFE-ORG-MEETING', '2026', '2026-11-01')).toMatchObject({
       state: 'DUE_SOON',
@@ -217,7 +216,7 @@ describe('by the year', () => {
 })
 
 describe('an approved exception', () => {
-  test('exempts its period and no other; what was held all the same is met', () => {
+  test('exempts only the periods it covers, and a meeting held anyway gives MET', () => {
     const excepted = { ...branch, exceptions: [{ ruleId: 'MEET-THEME', from: '2026-01-10', until: '2026-02-10' }] }
     expect(duty('MEET-THEME', '2026-02', '2026-03-25', [], excepted)).toMatchObject({
       state: 'EXEMPT',
@@ -228,11 +227,11 @@ describe('an approved exception', () => {
   })
 })
 
-describe('standing duties', () => {
+describe('duties without a period', () => {
   const standing = (organisation: Circumstances, today = '2026-03-25') =>
     dutiesOf(organisation, [], today).filter((d) => d.period === '-' && d.state !== 'NOT_APPLICABLE')
 
-  test('seven full members without a committee call for one', () => {
+  test('a branch with seven full members must elect a committee', () => {
     const seats = [{ role: '书记' }]
     const without = { ...branch, term: branch.term && { ...branch.term, seats }, committees: [], counts: { full: 7, all: 7 } }
     expect(standing(without)).toMatchObject([
@@ -242,19 +241,19 @@ describe('standing duties', () => {
         sentence: { zh: '有正式党员7人，达到7人，还没有支部委员会：应当选举产生支部委员会。《中国共产党支部工作条例（试行）》第六章' },
       },
     ])
-    // Those on probation do not count for the seven.
+    // Probationary members do not count towards the seven.
     expect(standing({ ...without, counts: { full: 6, all: 9 } })).toEqual([])
   })
 
-  // Was: a branch founded today without anybody in office, and one whose secretary had moved away, had nothing to do.
-  test('a branch without a secretary calls for one', () => {
+  // This covers both a new branch and a branch whose secretary has left.
+  test('a branch without a secretary must get one', () => {
     const without = { ...branch, term: null, committees: [], counts: { full: 4, all: 4 } }
     expect(standing(without)).toMatchObject([
       { ruleId: 'ORG-NO-COMMITTEE', state: 'DUE_SOON', sentence: { zh: expect.stringContaining('现在没有书记') as string } },
     ])
   })
 
-  test('fewer than three full members, and more than fifty members, unless the superior has agreed', () => {
+  test('fewer than three full members or more than fifty members creates a duty, unless an exception is approved', () => {
     expect(standing({ ...branch, counts: { full: 2, all: 4 } })).toMatchObject([
       {
         ruleId: 'ORG-BRANCH-MIN',
@@ -269,7 +268,7 @@ describe('standing duties', () => {
     expect(standing(agreed)).toMatchObject([{ state: 'EXEMPT', sentence: { zh: expect.stringContaining('已经上级批准例外') as string } }])
   })
 
-  test('a term is called to mind six months before its end and overdue after it', () => {
+  test('an election is DUE_SOON six months before the term ends and MISSED after it', () => {
     expect(standing(branch, '2028-07-09')).toEqual([])
     expect(standing(branch, '2028-07-10')).toMatchObject([
       { ruleId: 'ORG-TERM-REMIND', state: 'DUE_SOON', periodStart: '2028-07-10', periodEnd: '2029-01-10' },
@@ -278,7 +277,7 @@ describe('standing duties', () => {
   })
 })
 
-test('a committee sits from its seats on until the next term begins', () => {
+test('a committee is in office from its first seat until its seats end or the next term starts', () => {
   const seat = (from: string, until: string | null) => ({ role: '委员', from, until })
   expect(
     committeesOf([
@@ -292,8 +291,8 @@ test('a committee sits from its seats on until the next term begins', () => {
   ])
 })
 
-// Was: one ledger showed the committee's meetings of the spring, the other said that there had been no committee.
-test('before the first term on record the one before it sat, unless it was the first of all', () => {
+// Otherwise one ledger could list committee meetings for a time in which another ledger shows no committee.
+test('assumes a committee before the earliest recorded term, unless that is term 1', () => {
   const term = { startOn: '2026-06-20', seats: [{ role: '委员', from: '2026-06-20', until: null }] }
   expect(committeesOf([{ seq: 6, ...term }])).toEqual([{ from: '0001-01-01', until: null }])
   expect(committeesOf([{ seq: 1, ...term }])).toEqual([{ from: '2026-06-20', until: null }])
@@ -323,7 +322,7 @@ describe('for any record', () => {
     )
   })
 
-  test('nothing changes by the calendar before the day on which it is looked at again', () => {
+  test('duties do not change before the next recalculation date', () => {
     fc.assert(
       fc.property(fc.array(segments, { maxLength: 5 }), days, (record, today) => {
         const seen = (day: string) => dutiesOf(branch, record, day)
@@ -335,7 +334,7 @@ describe('for any record', () => {
     )
   })
 
-  test('each rule has one duty in each period, and each explains itself', () => {
+  test('each rule has one duty per period, with a citation', () => {
     fc.assert(
       fc.property(fc.array(segments, { maxLength: 20 }), days, (record, today) => {
         const duties = dutiesOf(branch, record, today)

@@ -1,13 +1,15 @@
 /**
- * What the rules ask of an organisation, seen from what is on record on a day. The same function on the phone and in the server:
- * rules × organisation × record × today → duties, each with the state, the count and the sentence that explains it.
+ * Calculates an organisation's duties from the rules, its records and today's date. Each duty has a state, a count and an explanation. Runs
+ * on the phone and on the server.
  *
- * UPCOMING until the last days of the period, then DUE_SOON, and still DUE_SOON while a gathering of the period may be recorded in
- * time (MEET-LATE-ENTRY); MISSED after that. MET when enough valid segments are on record, MET_LATE_ENTRY when it takes late ones
- * to reach the number. NOT_APPLICABLE and EXEMPT say why.
+ * - UPCOMING: open, before the last days of the period.
+ * - DUE_SOON: in the last days, and afterwards while a gathering can still be recorded in time (MEET-LATE-ENTRY).
+ * - MISSED: still open after that.
+ * - MET: enough valid segments were recorded in time. MET_LATE_ENTRY: enough only with late entries.
+ * - NOT_APPLICABLE, EXEMPT: the explanation gives the reason.
  *
- * With a go-live day, periods that ended before it are left out unless something is on record in them. A period that is running on that
- * day is asked for only if at least half of it remains (DUTY-PRORATE), and is never MISSED: its meeting may be in the paper book.
+ * Periods that ended before the go-live day are left out unless they have records. A period that includes the go-live day applies only if
+ * at least half of it remains (DUTY-PRORATE). It is never MISSED, because its meeting may be recorded on paper.
  */
 import { type Fraction, fractionOf, leastOf } from '../arithmetic.ts'
 import { said as withSource } from '../cite.ts'
@@ -20,81 +22,87 @@ import { count, nationalDefault, type CitedVerdict, rule, ruled, type LocalizedT
 export type DutyState = 'NOT_APPLICABLE' | 'UPCOMING' | 'DUE_SOON' | 'MET' | 'MET_LATE_ENTRY' | 'MISSED' | 'EXEMPT'
 
 export interface Circumstances extends Measured {
-  /** First day on which it no longer exists. */
+  /** First day on which the organisation no longer exists. */
   dissolvedOn: string | null
   counts: Headcount
-  /** When a 支部委员会 sat; spans do not overlap. */
+  /** Periods with a 支部委员会 in office. They do not overlap. */
   committees: readonly Span[]
   groups: readonly Span[]
   exceptions: readonly ({ ruleId: string } & Span)[]
-  /** Since when it keeps its records here; what was held before may stand elsewhere. Today while it has not come yet. */
+  /**
+   * The day the organisation started keeping records on the platform, or today if it has not started. Earlier meetings may be recorded
+   * elsewhere.
+   */
   recordsFrom: string
   /** The installation's go-live day; absent or null when it has none. */
   goLiveOn?: string | null
 }
 
-/** A confirmed segment, or a review of members that was closed. */
+/** A confirmed segment, or a closed member review. */
 export interface OnRecord {
-  /** Null for a review that names no gathering. */
+  /** Null for a review that is not linked to a gathering. */
   gatheringId: string | null
   groupId: string | null
   kind: string
   heldOn: string
   valid: boolean
-  /** It counts, since no rule states how many must come, but few did. */
+  /** Attendance was low. The segment still counts, because no rule sets a quorum for it. */
   few?: boolean
   lateEntry: boolean
 }
 
 export interface OwedDuty extends CitedVerdict {
-  /** `2026-03`, `2026-Q1`, `2026`, or `-` for a standing duty. */
+  /** `2026-03`, `2026-Q1`, `2026`, or `-` for a duty without a period. */
   period: string
   periodStart: string
-  /** For a standing duty without a date: `forever`. */
+  /** `forever` for a duty without a deadline. */
   periodEnd: string
   state: DutyState
   required: number
   done: number
-  /** The day on which enough had been held; null while it is not met. */
+  /** Date of the meeting that completed the duty; null until it is met. */
   metOn: string | null
   gatheringIds: string[]
 }
 
-/** The end of a duty that has none: the last day the contract knows. */
+/** The end date of duties without a deadline. It is the latest date that the API accepts. */
 export const forever = '2199-12-31'
 
-/** Kinds with an organisational life of their own. */
+/** Kinds of organisation that have meeting duties. */
 const holdMeetings = ['BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'FLOATING_ORG']
-/** Kinds whose duties are worth computing: those, and those with a term of office below the local committees. */
+/** Kinds of organisation that can have duties: those with meeting duties, and elected bodies below the local committees. */
 export const kindsWithDuties: readonly string[] = [...holdMeetings, 'GENERAL_BRANCH', 'GRASSROOTS_COMMITTEE']
 
-/** Which segments meet which rule. */
+/** Each meeting rule with the kind of segment that meets it. */
 const meetings = kindNames.flatMap((kind) => {
   const { duty } = gatheringKinds[kind]
   return duty === null ? [] : [{ kind, ...duty }]
 })
 
-/** The kind of segment that meets a rule; null where no meeting does (thresholds, terms of office). */
+/** Returns the kind of segment that meets a rule. Null for other rules, such as size thresholds and terms of office. */
 export function kindFor(ruleId: string): GatheringKind | null {
   return meetings.find((meeting) => meeting.ruleId === ruleId)?.kind ?? null
 }
 
-/** What a rule of organisational life asks for, in a few words: 开展主题党日. @throws Error on a rule that asks for no meeting */
+/**
+ * Returns the label of the activity that a rule requires: 开展主题党日.
+ * @throws Error if the rule requires no meeting
+ */
 export function activityOf(ruleId: string): LocalizedText {
   const found = meetings.find((meeting) => meeting.ruleId === ruleId)
-  if (found === undefined) throw new Error(`${ruleId} asks for no meeting`)
+  if (found === undefined) throw new Error(`${ruleId} requires no meeting`)
   return found.activity
 }
 
-/** First and last day of the records the duties of this day look at. */
+/** Returns the date range of the records needed to calculate today's duties. */
 export function recordsLookedAt(today: string): { from: string; until: string } {
   return { from: periodOf('YEAR', firstMonth(today)).start, until: today }
 }
 
-/** First day of the oldest month that is kept. */
+/** Returns the first day of the oldest month for which duties are tracked. */
 const firstMonth = (today: string) => addMonths(periodOf('MONTH', today).start, -count('DUTY-PERIODS', 'monthsBack', nationalDefault))
 
-/** All duties of one organisation, in the order of rules and periods. */
+/** Calculates all duties of one organisation, ordered by rule and period. */
 export function dutiesOf(organisation: Circumstances, record: readonly OnRecord[], today: string): OwedDuty[] {
   const life = holdMeetings.includes(organisation.kind)
     ? meetings.flatMap((meeting) => {
@@ -120,16 +128,19 @@ function dutiesOfLife(organisation: Circumstances, meeting: Meeting, held: reado
   return periods.map((period) => judged({ organisation, meeting, period, held, condition, today }))
 }
 
-/** Was this rule counted by periods of this length when the period began? An area may have changed that. */
+/** Returns whether the rule used this period length when the period began. A local override may have changed the length. */
 const countsBy = ({ ruleId }: Meeting, { per, start }: Period, { county }: Circumstances) =>
   rule(ruleId, { on: start, at: county }).params['per'] === per
 
-/** Those periods kept on this day in which the organisation existed. */
+/** Lists the tracked periods in which the organisation existed. */
 function periodsKept(per: Per, { establishedOn, dissolvedOn }: Circumstances, today: string): Period[] {
   return calendarOf(per, today).filter(({ start, end }) => establishedOn <= end && (dissolvedOn === null || start < dissolvedOn))
 }
 
-/** Months up to the end of the quarter, quarters and years up to the end of the year: the same for everybody, so made once a day. */
+/**
+ * Lists the tracked periods: months to the end of the quarter, quarters and years to the end of the year. Cached per day for all
+ * organisations.
+ */
 function calendarOf(per: Per, today: string): readonly Period[] {
   if (made.today !== today) made = { today, calendars: new Map() }
   const known = made.calendars.get(per)
@@ -142,15 +153,15 @@ function calendarOf(per: Per, today: string): readonly Period[] {
 
 let made: { today: string; calendars: Map<Per, readonly Period[]> } = { today: '', calendars: new Map() }
 
-/** What must be there for a rule to apply, and what is said when it is not. */
+/** A precondition of a rule: the periods in which it is true, and the message for when it is not. */
 interface Condition {
   spans(organisation: Circumstances): readonly Span[]
   absent: LocalizedText
-  /** Each of them owes by itself (groups); otherwise all together owe once (one committee after another). */
+  /** True if each span has its own duty (groups). False if all spans share one (successive committees). */
   each: boolean
 }
 
-/** By the name `appliesIf` gives it in `rules.json`. */
+/** Keyed by the value of `appliesIf` in `rules.json`. */
 const conditions: Readonly<Record<string, Condition>> = {
   hasCommittee: {
     spans: ({ committees }) => committees,
@@ -173,14 +184,14 @@ interface Case {
   today: string
 }
 
-/** One rule in one period. */
+/** Calculates the duty for one rule in one period. */
 function judged({ organisation, meeting, period, held, condition, today }: Case): OwedDuty {
   const { ruleId } = meeting
   const existed: Span = {
     from: organisation.establishedOn,
     until: organisation.dissolvedOn === null ? null : addDays(organisation.dissolvedOn, -1),
   }
-  // A period is judged by what was laid down when it began.
+  // Use the rule version in force at the start of the period.
   const when = { on: period.start, at: organisation.county }
   const least = count(ruleId, 'min', when)
   const owing = owed(period, when, condition?.spans(organisation) ?? [existed], condition?.each ?? false)
@@ -189,10 +200,10 @@ function judged({ organisation, meeting, period, held, condition, today }: Case)
   const counts = (segments: readonly OnRecord[]) => (condition?.each === true ? oneForEachGroup(segments, least) : segments)
   const counted = counts(valid)
   const done = counted.length
-  // Ended before the time was up: nobody is left to hold what was still missing.
+  // An organisation dissolved during the period cannot hold the remaining meetings.
   const ended = organisation.dissolvedOn !== null && organisation.dissolvedOn <= period.end
   const asked = isThereLongEnough(period, when, [existed]) ? owing * least : 0
-  // Nor is it said to be missed when the branch did not keep its records here yet.
+  // A duty is not missed if the period began before the branch kept its records on the platform.
   const unknown = period.start < organisation.recordsFrom && today > recordBy(period, when)
   const goLiveOn = organisation.goLiveOn ?? ''
   const predatesGoLive =
@@ -227,7 +238,7 @@ function judged({ organisation, meeting, period, held, condition, today }: Case)
   return entry(ruleId, when, period, state, required, counted, why)
 }
 
-/** How many of these were there for long enough; together they are one unless each owes. */
+/** Counts the spans that cover enough of the period. Unless `each` is set, all spans together count as one. */
 function owed(period: Period, when: RuleContext, spans: readonly Span[], each: boolean): number {
   if (each) return spans.filter((span) => isThereLongEnough(period, when, [span])).length
   return isThereLongEnough(period, when, spans) ? 1 : 0
@@ -240,7 +251,7 @@ function isThereLongEnough(period: Period, when: RuleContext, spans: readonly Sp
   return daysCovered(period, spans) >= leastOf(daysFrom(period.start, period.end), half)
 }
 
-/** At most so many meetings of each group; a meeting that names no group stands for one of its own. */
+/** Keeps at most `most` meetings per group. A meeting without a group id counts as a separate group. */
 function oneForEachGroup(segments: readonly OnRecord[], most: number): OnRecord[] {
   const byGroup = Map.groupBy(segments, ({ groupId, gatheringId }) => groupId ?? gatheringId)
   return [...byGroup.values()].flatMap((of) => of.slice(0, most))
@@ -258,7 +269,7 @@ interface Told {
   today: string
 }
 
-/** 2026年第一季度应召开支部党员大会1次，已1次. */
+/** Describes the progress: 2026年第一季度应召开支部党员大会1次，已有1次. */
 function counting({ meeting, period, required, done, late, invalid, few }: Told): LocalizedText {
   const name = nameOfPeriod(period)
   const lateZh = late > 0 ? `（补录${late}次）` : ''
@@ -278,7 +289,7 @@ const join = (a: LocalizedText, b: LocalizedText): LocalizedText => ({ zh: `${a.
 const met = (told: Told) => join(counting(told), { zh: '，已完成', en: ': done' })
 const exempt = (told: Told) => join(counting(told), { zh: '；上级已批准例外，本期不作要求', en: ': excepted by the superior' })
 
-/** Not yet: how many are missing, until when, and from which day it is urgent. */
+/** Returns the state of an unmet duty, and a message with the missing count and the deadline. */
 function stillOwed(told: Told): readonly [DutyState, LocalizedText] {
   const { when, period, required, done, today } = told
   const missing = required - done
@@ -294,7 +305,7 @@ function stillOwed(told: Told): readonly [DutyState, LocalizedText] {
   return [today >= dueSoonFrom(period, when) ? 'DUE_SOON' : 'UPCOMING', join(counting(told), said)]
 }
 
-/** Last day on which what was held in the period is recorded in time. */
+/** Returns the last day on which a meeting of the period can be recorded in time. */
 const recordBy = ({ end }: Period, when: RuleContext) => addDays(end, count('MEET-LATE-ENTRY', 'withinDays', when))
 
 const dueSoonFrom = ({ per, end }: Period, when: RuleContext) => addDays(end, -count('DUTY-DUE-SOON', per, when))
@@ -312,7 +323,7 @@ function notLongEnough({ meeting, period }: Told, absent: LocalizedText | undefi
   }
 }
 
-/** A rule without a number: nothing is asked, what was done is shown. */
+/** Builds the duty for a rule without a required number. It only shows the meetings held. */
 function uncounted({ county }: Circumstances, meeting: Meeting, period: Period, held: readonly OnRecord[]): OwedDuty {
   const counted = held.filter(({ heldOn, valid }) => valid && heldOn >= period.start && heldOn <= period.end)
   const name = nameOfPeriod(period)
@@ -322,7 +333,7 @@ function uncounted({ county }: Circumstances, meeting: Meeting, period: Period, 
   })
 }
 
-/** One line instead of a line for each month, where what the rule speaks of was never there. */
+/** Builds one row, instead of one per month, for a rule whose precondition was never true. */
 function neverApplied(
   { county, establishedOn }: Circumstances,
   { ruleId, activity }: Meeting,
@@ -357,7 +368,10 @@ function entry(
   }
 }
 
-/** Thresholds and terms that call for something: open until it is done, overdue once its last day has passed, unless that was before go-live. */
+/**
+ * Builds duties from size, leadership and term findings. Each is open until resolved, and MISSED after its deadline unless that was before
+ * go-live.
+ */
 function standing(organisation: Circumstances, today: string): OwedDuty[] {
   if (organisation.dissolvedOn !== null && organisation.dissolvedOn <= today) return []
   const inForce = organisation.exceptions.filter(({ from, until }) => from <= today && (until ?? forever) >= today)
@@ -383,8 +397,8 @@ function standing(organisation: Circumstances, today: string): OwedDuty[] {
 }
 
 /**
- * The next day on which these duties may look different although nothing happens: a period becomes urgent, its recording time
- * ends, a term falls due, a rule reads differently, or a new month begins.
+ * Returns the next day on which the duties must be recalculated even without new records: a duty becomes urgent or passes a deadline, an
+ * exception or rule version changes, the platform goes live, or a month begins.
  */
 export function lookAgainOn(organisation: Circumstances, duties: readonly OwedDuty[], today: string): string {
   const newMonth = addDays(periodOf('MONTH', today).end, 1)

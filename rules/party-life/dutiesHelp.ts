@@ -1,12 +1,14 @@
-/** What help would do for an organisation that did not manage something in time, seen from what it planned and held: only what can still be done. No judgement, no number. */
+/**
+ * Suggests how a superior can help an organisation with an unmet duty. The text names only possible next steps, with no blame or figures.
+ */
 import type { AboutPlan } from './dutiesSuggestion.ts'
 import { isGoing } from './phases.ts'
 import type { LocalizedText } from '../rule.ts'
 
 /**
- * @param planned gatherings of the period that have the kind, whatever became of them
- * @param notValid one was held and confirmed, with too few people
- * @param running the period has not closed yet
+ * @param planned the period's gatherings of this kind, in any state
+ * @param notValid a gathering was held and confirmed without a quorum
+ * @param running the period is still open
  */
 export function helpFor(kind: string | null, planned: readonly AboutPlan[], notValid: boolean, running = false): LocalizedText {
   if (kind === null) {

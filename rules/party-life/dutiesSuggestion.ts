@@ -1,27 +1,27 @@
 /**
- * The cheapest way to meet a duty: a gathering that already has it, one already planned that can carry it, or a day for a new one.
- * The same function on the phone's home and in the reminder. It asks for nothing in `rules.json`, so that the phone need not carry that.
+ * Suggests the easiest way to meet a duty: finish a gathering that covers it, add it to a planned one, or plan a new one. Used by the
+ * phone's home page and by reminders. It must not read `rules.json`, to keep that file out of the phone's bundle.
  */
 import { addDays, shortDay } from '../dates.ts'
 import { isForSome } from './gatheringKinds.ts'
 import { isAhead, isOver } from './phases.ts'
 import type { LocalizedText } from '../rule.ts'
 
-/** A gathering as far as this looks at it. */
+/** The fields of a gathering that suggestions need. */
 export interface AboutPlan {
   title: string
   state: string
-  /** The day it is planned for. */
+  /** The planned date. */
   day: string
   kinds: readonly string[]
 }
 
 export type Way<G extends AboutPlan = AboutPlan> =
-  /** Held, its record waits for the second person. */
+  /** The gathering was held, and its record awaits confirmation by a second person. */
   | { how: 'CONFIRM'; gathering: G }
-  /** Planned or going on with this kind. */
+  /** A gathering of this kind is planned or in progress. */
   | { how: 'UNDER_WAY'; gathering: G }
-  /** Can be held together with this one. */
+  /** The duty can be added to this gathering. */
   | { how: 'TOGETHER'; gathering: G }
   | { how: 'PLAN'; day: string }
 
@@ -31,11 +31,17 @@ interface Asked {
   periodEnd: string
 }
 
-/** Can a gathering of these kinds, not held yet, take these as well, with the same people? @param today Asia/Shanghai */
+/**
+ * Returns whether the kinds in `more` can be added to an upcoming gathering. All kinds must be for the whole branch.
+ * @param today Asia/Shanghai
+ */
 export const canCarry = ({ day, state, kinds }: Omit<AboutPlan, 'title'>, more: readonly string[], today: string): boolean =>
   day >= today && isAhead(state) && ![...kinds, ...more].some(isForSome) && !more.some((each) => kinds.includes(each))
 
-/** @param today Asia/Shanghai */
+/**
+ * Returns the suggestion that needs the least work.
+ * @param today Asia/Shanghai
+ */
 export function cheapestWay<G extends AboutPlan>(duty: Asked, gatherings: readonly G[], today: string): Way<G> {
   const inTime = gatherings
     .filter(({ day, state }) => day >= duty.periodStart && day <= duty.periodEnd && !isOver(state))
@@ -47,12 +53,12 @@ export function cheapestWay<G extends AboutPlan>(duty: Asked, gatherings: readon
   return { how: 'PLAN', day: suggestedDay(duty.periodEnd, today) }
 }
 
-/** Days that members need to hear of a gathering and arrange themselves; a suggestion, no rule. */
+/** Days of notice that members need. This is a suggestion, not a regulation. */
 const noticeDays = 3
 const saturday = 6
 const weekdayOf = (day: string) => new Date(`${day}T00:00:00Z`).getUTCDay()
 
-/** A sensible day: the first Saturday that leaves time for the notice, not after the end of the period while that can be kept. */
+/** Suggests the first Saturday with enough notice, or an earlier day if the period would end first. */
 export function suggestedDay(periodEnd: string, today: string): string {
   const first = addDays(today, noticeDays)
   if (periodEnd < today) return first
@@ -61,7 +67,7 @@ export function suggestedDay(periodEnd: string, today: string): string {
   return first <= periodEnd ? first : periodEnd
 }
 
-/** The way in one sentence, as the reminder says it. */
+/** Formats a suggestion as one sentence for a reminder. */
 export function wayInWords(way: Way, activity: LocalizedText): LocalizedText {
   if (way.how === 'PLAN') {
     return {

@@ -1,23 +1,26 @@
-/** Clocks of a registration: what each asks, by when, and whom it speaks to. None of them does anything by itself to a member. */
+/**
+ * Deadlines (clocks) of a floating member's registration, with their messages and recipients. A passed deadline never changes the member's
+ * status by itself.
+ */
 import { said } from '../cite.ts'
 import { addDays, addMonths } from '../dates.ts'
 import { type FloatState, isAway, isHosted } from './floatSteps.ts'
 import { count, type CitedVerdict, type LocalizedText } from '../rule.ts'
 
-/** What is known of a registration when its clocks are read. Days in Asia/Shanghai, null where it has not happened. */
+/** The registration data that deadlines depend on. Dates are in Asia/Shanghai, and null if the event has not happened. */
 export interface FloatFacts {
   /** County of the home branch. */
   county: string
   state: FloatState
   outOn: string
   expectedBackOn: string | null
-  /** Where they went. */
+  /** The destination. */
   areaCode: string
   fixed: boolean
   issuedOn: string | null
   validUntil: string | null
   movedOn: string | null
-  /** Since when at the present host. */
+  /** The day the member reported to the current host. */
   reportedOn: string | null
   lastContactOn: string | null
   lastReportOn: string | null
@@ -27,11 +30,11 @@ export interface FloatFacts {
 }
 
 interface Kind {
-  /** Whom it reminds besides the one who keeps contact, never anybody above; without it nobody is reminded. */
+  /** Reminder recipients in addition to the branch's contact person; never a superior. If absent, no reminder is sent. */
   tells?: readonly ('MEMBER' | 'HOST')[]
-  /** The day it runs from; null while it does not run. */
+  /** The start date, or null if the deadline does not apply. */
   from: (facts: FloatFacts, today: string) => string | null
-  /** The day it ends: by default so many months later as its rule says. */
+  /** The due date. Default: the start date plus the rule's `months`. */
   until?: (from: string, facts: FloatFacts) => string | null
   says: (due: string, facts: FloatFacts, from: string) => LocalizedText
 }
@@ -58,7 +61,7 @@ const kinds = {
     from: ({ lastContactOn, outOn }) => lastContactOn ?? outOn,
     until(from, { county, expectedBackOn }) {
       const due = addMonths(from, months('FLOW-CONTACT', from, county))
-      // Whoever is back before then is met at home.
+      // No contact is needed if the member returns before the due date.
       return expectedBackOn === null || due <= expectedBackOn ? due : null
     },
     says: (due) => ({ zh: `${due}前支部联系一次，问问近况。`, en: `The branch gets in touch by ${due}.` }),
@@ -66,7 +69,7 @@ const kinds = {
   'FLOW-REPORT': {
     tells: ['MEMBER'],
     from({ outOn, expectedBackOn, lastReportOn }, today) {
-      // Not of a trip of less than half a year, unless it goes on past its day.
+      // A trip under six months needs no report, unless it lasts past the expected return.
       if (expectedBackOn !== null && today <= expectedBackOn && expectedBackOn < addMonths(outOn, 6)) return null
       const year = today.slice(0, 4)
       return outOn < `${year}-07-01` && (lastReportOn ?? '') < `${year}-01-01` ? `${year}-01-01` : null
@@ -90,7 +93,7 @@ const kinds = {
     tells: ['MEMBER', 'HOST'],
     from({ fixed, reportedOn, state, areaCode, county, movedOn, outOn }) {
       if (!fixed) return null
-      // In another province nobody takes them in here, so it runs from the day they went there.
+      // Hosts in other provinces do not use this platform, so count from the day the member went there.
       return isHosted(state) ? reportedOn : areaCode.startsWith(county.slice(0, 2)) ? null : (movedOn ?? outOn)
     },
     says: (due, { county }, from) => ({
@@ -134,17 +137,17 @@ export interface FloatClock extends CitedVerdict {
   tells: Kind['tells']
 }
 
-/** Clocks that run today, the nearest first. */
+/** Lists the deadlines that apply today, earliest first. */
 export function floatClocks(facts: FloatFacts, today: string): FloatClock[] {
   if (!isAway(facts.state)) return []
-  // While contact is lost nothing runs but the time in which to look.
+  // While contact is lost, only the search period applies.
   const running = floatClockRules.filter((ruleId) => (ruleId === 'MEM-LOST-SUSPEND') === (facts.state === 'LOST_CONTACT'))
   const clocks = running.flatMap((ruleId): FloatClock[] => {
     const { tells, from: begins, until, says }: Kind = kinds[ruleId]
     const from = begins(facts, today)
     const dueOn = from && (until === undefined ? addMonths(from, months(ruleId, from, facts.county)) : until(from, facts))
     if (from === null || dueOn === null) return []
-    // A clock keeps the wording of the day it runs from: nobody is late overnight by what is laid down later.
+    // Use the rule version of the start date, so that a later rule change cannot make a member overdue.
     const ruled = said(ruleId, { on: from, at: facts.county }, says(dueOn, facts, from))
     return [{ ...ruled, ruleId, dueOn, late: today > dueOn, tells }]
   })

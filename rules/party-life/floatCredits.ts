@@ -1,8 +1,8 @@
-/** What a floating member took part in, as the duties of the home branch count it. */
+/** Credits a floating member's participation towards the home branch's duties. */
 import { said } from '../cite.ts'
 import type { CitedVerdict, LocalizedText, RuleContext } from '../rule.ts'
 
-/** A duty of the home branch in a period, as one of its members stands to it. */
+/** A duty of the home branch in one period. */
 export interface OwnDuty {
   county: string
   ruleId: string
@@ -22,8 +22,8 @@ export interface TookPart {
 export type Credit = 'MET_AT_HOME' | 'MET_AT_HOST' | 'EXCUSED' | 'OPEN' | 'NOT_YET'
 
 /**
- * How a floating member stands to each duty: what was attended at the host is credited at home (FLOW-LIFE).
- * @param isOut are they away still? Whoever is back takes part at home
+ * Returns a floating member's status for one duty. Attendance at the host counts at home (FLOW-LIFE).
+ * @param isOut whether the member is still away; after returning, they attend at home
  */
 export function creditOf(duty: OwnDuty, parts: readonly TookPart[], today: string, isOut = true): CitedVerdict & { credit: Credit } {
   const within = parts.filter(({ on, kinds }) => on >= duty.periodStart && on <= duty.periodEnd && kinds.includes(duty.kind))
@@ -53,7 +53,7 @@ export function creditOf(duty: OwnDuty, parts: readonly TookPart[], today: strin
   })
 }
 
-/** Two gatherings of the two branches at the same time: here one takes part, there one is excused. Votes are cast at home. */
+/** Advises which gathering to attend when home and host meet at the same time: home if it holds a vote, otherwise the host. */
 export function overlapSentence(home: { votes: boolean }, when: RuleContext): CitedVerdict {
   return home.votes
     ? said('FLOW-PASS', when, {

@@ -1,15 +1,15 @@
 /**
- * The lifecycle of a floating member's (流动党员) registration. Every action on a registration is a step in this table.
+ * The state machine of a floating member's (流动党员) registration. Every action on a registration is a step in this table.
  *
- * REGISTERED_OUT 已登记    the branch knows where the member goes and who keeps contact; no pass yet.
- * PASS_ISSUED    已发证    the home committee has issued the pass; the member has not reported at a host.
- * REPORTED_IN    已报到    a host has taken the member in and so co-signed the pass.
- * ASSIGNED       已编入    belongs to a branch or group of the host for daily life.
- * PARTICIPATING  参加活动  has taken part there at least once.
- * MOVED          已变更地点 left that host for another place; the pass stays, the next host is to be reported at.
- * LOST_CONTACT   失联      followed up in vain; the pass rests. Found again, the member goes on as after a move.
- * RETURNED       已返回    back home, the pass inspected and ended.
- * CLOSED         已办结    nothing is left to do; so also once the membership has been transferred.
+ * - REGISTERED_OUT 已登记: the destination and contact person are recorded; there is no pass yet.
+ * - PASS_ISSUED 已发证: the home committee has issued the pass; the member has not reported to a host.
+ * - REPORTED_IN 已报到: a host has accepted the member, which co-signs the pass.
+ * - ASSIGNED 已编入: the member is assigned to one of the host's branches or groups.
+ * - PARTICIPATING 参加活动: the member has attended there at least once.
+ * - MOVED 已变更地点: the member has moved, keeps the pass and must report to a new host.
+ * - LOST_CONTACT 失联: tracing has failed and the pass is suspended. If found, the member continues as after a move.
+ * - RETURNED 已返回: the member is home, and the pass is inspected and closed.
+ * - CLOSED 已办结: the registration is finished, or the membership was transferred.
  */
 import type { LocalizedText } from '../rule.ts'
 
@@ -26,33 +26,38 @@ export const floatStates = [
 ] as const
 export type FloatState = (typeof floatStates)[number]
 
-/** Who may take a step: 流出地党支部、流出地基层党委、流入地、本人; `RECORD` is the record of the host itself. */
+/**
+ * The actor of a step: 流出地党支部, 流出地基层党委, 流入地 or 本人. `RECORD` means that the host's attendance record triggers the step.
+ */
 export type FloatSide = 'HOME' | 'HOME_COMMITTEE' | 'HOST' | 'MEMBER' | 'RECORD'
 
-/** What a step may ask beside its day, as the contract names it. */
+/** Input fields of a step besides its date, named as in the API. */
 export type FloatField = 'branchId' | 'destination' | 'how' | 'note'
 
-/** Where a pass stands; null where none was issued. */
+/** Null if no pass was issued. */
 export type PassState = 'ACTIVE' | 'SUSPENDED' | 'REVOKED' | 'EXPIRED' | 'CLOSED' | null
 
 export interface FloatStep extends LocalizedText {
   from: readonly FloatState[]
-  /** The state it leads to; without one the state stays. */
+  /** The next state. If absent, the state does not change. */
   to?: FloatState
   by: readonly FloatSide[]
-  /** What is asked: the sentence said when it is missing, or `true` where it may be left out. */
+  /** Input fields: the error message for a required field, or `true` for an optional one. */
   asks?: Partial<Record<FloatField, LocalizedText | true>>
-  /** Days before the departure count too: always, as what is found out late, or from today on, as what is taken along. */
+  /**
+   * Allows a date before the departure. `ALWAYS`: any such date, for facts learned late. `FROM_TODAY`: today or later, for documents that
+   * the member takes along.
+   */
   before?: 'ALWAYS' | 'FROM_TODAY'
-  /** Whoever registered the absence does not take it either. */
+  /** The user who registered the departure must not take this step. */
   notRegistrar?: true
-  /** It depends on the pass too, and is refused with this sentence. */
+  /** The pass states that allow the step, and the error message for other states. */
   needs?: LocalizedText & { pass: readonly PassState[] }
-  /** What becomes of the pass. */
+  /** The pass state after the step. */
   pass?: 'ACTIVE' | 'SUSPENDED' | 'REVOKED' | 'CLOSED'
-  /** The host's part ends with it. */
+  /** The step ends the host's responsibility. */
   leavesHost?: true
-  /** It cannot be undone, so it is confirmed once more. */
+  /** The step cannot be undone, so the user must confirm it. */
   final?: true
 }
 
@@ -60,12 +65,12 @@ const away: readonly FloatState[] = ['REGISTERED_OUT', 'PASS_ISSUED', 'REPORTED_
 const open: readonly FloatState[] = [...away, 'LOST_CONTACT']
 const hosted: readonly FloatState[] = ['REPORTED_IN', 'ASSIGNED', 'PARTICIPATING']
 
-/** Is somebody still away? What has ended is history. */
+/** Returns whether the member is still away, which includes lost contact. */
 export const isAway = (state: FloatState): boolean => open.includes(state)
-/** Does a host look after them? */
+/** Returns whether a host is responsible for the member. */
 export const isHosted = (state: FloatState): boolean => hosted.includes(state)
 
-/** What the committee decides on a pass that was issued. */
+/** Shared settings of the committee's steps on an issued pass. */
 const onPass = {
   by: ['HOME_COMMITTEE'],
   asks: { note: { zh: '请写明原因，本人也看得到。', en: 'Say why; the member reads it too.' } },
@@ -74,7 +79,7 @@ const onPass = {
 const ended: LocalizedText = { zh: '这张证已经收回或办结，请发一张新的。', en: 'This pass has ended; issue a new one.' }
 
 const steps = {
-  // Where there is a pass it is renewed, and the old one ends.
+  // If a pass exists, this renews it and ends the old one.
   ISSUE: {
     zh: '发证',
     en: 'issue the pass',
@@ -113,7 +118,7 @@ const steps = {
   },
   TAKE_PART: { zh: '参加活动', en: 'take part', from: ['ASSIGNED'], to: 'PARTICIPATING', by: ['RECORD'] },
   CERTIFY: { zh: '开证明信', en: 'write the letter', from: ['REGISTERED_OUT'], by: ['HOME'], before: 'FROM_TODAY' },
-  // Without a branch it is the one where the step is taken.
+  // `branchId` defaults to the branch that takes the step.
   ASSIGN: { zh: '编入支部', en: 'assign to a branch', from: hosted, to: 'ASSIGNED', by: ['HOST'], asks: { branchId: true } },
   CONTACT: {
     zh: '联系',
@@ -187,7 +192,7 @@ export type FloatAction = keyof typeof steps
 export const floatSteps: Readonly<Record<FloatAction, FloatStep>> = steps
 export const floatActions = Object.keys(steps) as [FloatAction, ...FloatAction[]]
 
-/** A step that members cannot take for themselves takes another person: nobody takes it on their own absence, whatever post they hold. */
+/** Returns whether another person must take the step. Users cannot take such a step on their own registration, whatever their post. */
 export const isAnothers = (action: FloatAction): boolean => !floatSteps[action].by.includes('MEMBER')
 
 export const floatStateWords: Record<FloatState, LocalizedText> = {
@@ -202,20 +207,20 @@ export const floatStateWords: Record<FloatState, LocalizedText> = {
   CLOSED: { zh: '已办结', en: 'closed' },
 }
 
-/** A registration as its steps see it. */
+/** The fields of a registration that decide which steps are allowed. */
 export interface Standing {
   state: FloatState
   passState: PassState
 }
 
 export interface FloatMove {
-  /** The side on which it is taken. */
+  /** The side that takes the step. */
   side: FloatSide
   state: FloatState
   pass: NonNullable<FloatStep['pass']> | null
 }
 
-/** Where a step leads; undefined when it cannot be taken now, or not by these sides. */
+/** Returns a step's result, or undefined if the current state or these sides do not allow it. */
 export function floatStep({ state, passState }: Standing, action: FloatAction, sides: readonly FloatSide[]): FloatMove | undefined {
   const { from, to = state, by, pass = null, needs } = floatSteps[action]
   const side = sides.find((each) => by.includes(each))
@@ -224,12 +229,12 @@ export function floatStep({ state, passState }: Standing, action: FloatAction, s
   return { side, state: stateAfter(action, state, to, hasPass), pass: hasPass ? pass : null }
 }
 
-/** The first pass lets somebody report in; a renewed one changes nothing. Whoever is found again without a pass is registered still. */
+/** Only the first pass changes the state; a renewal does not. A member who is found again without a pass returns to REGISTERED_OUT. */
 function stateAfter(action: FloatAction, state: FloatState, to: FloatState, hasPass: boolean): FloatState {
   if (action === 'ISSUE' && state === 'REGISTERED_OUT') return 'PASS_ISSUED'
   return action === 'FIND' && !hasPass ? 'REGISTERED_OUT' : to
 }
 
-/** The steps these sides may take now, in the order of the table. */
+/** Lists the steps that these sides may take now, in table order. */
 export const floatStepsOf = (standing: Standing, sides: readonly FloatSide[]): FloatAction[] =>
   floatActions.filter((action) => floatStep(standing, action, sides) !== undefined)

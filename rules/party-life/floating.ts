@@ -14,7 +14,10 @@ export interface Departure {
   fixed: boolean
 }
 
-/** 党员证明信, 活动证, or rather a transfer? Advice at departure, with the article. @param at county of the home branch */
+/**
+ * Recommends a letter of membership 党员证明信, a pass 活动证 or a transfer, and cites the rule.
+ * @param at county of the home branch
+ */
 export function departureAdvice(
   { outOn, expectedBackOn, fixed }: Departure,
   at: string,
@@ -48,11 +51,11 @@ export function departureAdvice(
   }
 }
 
-/** Last day on which a pass issued on this day is valid. Source: FLOW-PASS-VALID. */
+/** Returns the last day on which a pass is valid. Source: FLOW-PASS-VALID. */
 export const passValidUntil = (issuedOn: string, at: string): string =>
   addDays(addMonths(issuedOn, count('FLOW-PASS-VALID', 'months', { on: issuedOn, at })), -1)
 
-/** 成批外出: so many full members who go to the same place make a (temporary) branch or a group. Source: FLOW-GROUP. */
+/** Recommends a temporary branch or a group when enough full members go to the same place (成批外出). Source: FLOW-GROUP. */
 export function groupDeparture(people: number, when: RuleContext): CitedVerdict | undefined {
   const min = count('FLOW-GROUP', 'min', when)
   if (people < min) return undefined
@@ -62,7 +65,7 @@ export function groupDeparture(people: number, when: RuleContext): CitedVerdict 
   })
 }
 
-/** Ways to look for somebody, the gentlest first; each is written down with its day before contact is declared lost. */
+/** Methods of tracing a member, least intrusive first. Attempts are recorded with their dates before contact is declared lost. */
 export const lookingFor = [
   { kind: 'PHONE', zh: '给本人打电话、发信息', en: 'ring or write to the member' },
   { kind: 'FAMILY', zh: '问家人、支部联系人和同乡', en: 'ask family, the contact person and people from the village' },
@@ -70,14 +73,16 @@ export const lookingFor = [
   { kind: 'VISIT', zh: '上门走访或托人看望', en: 'visit, or have somebody visit' },
 ] as const
 
-/** How many of them are tried at least. Source: FLOW-LOOK. */
+/** Returns how many tracing methods must be tried. Source: FLOW-LOOK. */
 export const waysToLook = (when: RuleContext): number => Math.min(count('FLOW-LOOK', 'waysAtLeast', when), lookingFor.length)
 
-/** Which of the ways are still to be tried. */
 export const stillToTry = (tried: readonly string[]): (typeof lookingFor)[number][] =>
   lookingFor.filter(({ kind }) => !tried.includes(kind))
 
-/** The days of 集中返乡 around the Spring Festival of a year. @param springFestival its first day @returns first and last day */
+/**
+ * Returns the first and last day of the homecoming season 集中返乡.
+ * @param springFestival the first day of that year's Spring Festival
+ */
 export const homeSeason = (springFestival: string, when: RuleContext): { from: string; until: string } => ({
   from: addDays(springFestival, -count('FLOW-HOME-SEASON', 'daysBefore', when)),
   until: addDays(springFestival, count('FLOW-HOME-SEASON', 'daysAfter', when)),

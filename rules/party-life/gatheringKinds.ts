@@ -1,6 +1,6 @@
 /**
- * Kinds of gathering, and all that follows from a kind: who holds it, who is expected, how many must come, which rule asks for it, and what is commonly
- * on its agenda. A new kind is one entry here, and the compiler asks for each part of it.
+ * The kinds of gathering, each with its organiser, audience, quorum, duty and default agenda. To add a kind, add one entry here; the
+ * compiler checks that it is complete.
  */
 import type { QuorumRule } from './quorum.ts'
 import type { LocalizedText } from '../rule.ts'
@@ -8,13 +8,13 @@ import type { LocalizedText } from '../rule.ts'
 interface Kind extends LocalizedText {
   /** Branches, committees above branches, or both. */
   heldBy: readonly ('BRANCH' | 'COMMITTEE')[]
-  /** Who is expected. `ANY`: whoever the gathering is for; it goes together with each of the others, and these not with one another. */
+  /** The audience. `ANY` takes the audience of the gathering and combines with any kind. Other audiences cannot be mixed. */
   people: 'ALL' | 'COMMITTEE' | 'GROUP' | 'ANY'
-  /** The rule that says how many must come to a branch; null where none does, and it counts when somebody came. */
+  /** The quorum rule for a branch. If null, one attendee is enough. */
   quorum: QuorumRule | null
-  /** The rule that asks a branch for it, and what it asks in a few words; null where none does. */
+  /** The rule that requires a branch to hold this kind, and a label for the activity. Null if no rule does. */
   duty: { ruleId: string; activity: LocalizedText } | null
-  /** A beginning that the secretary changes. */
+  /** The default agenda, which the secretary can edit. */
   agenda: readonly LocalizedText[]
 }
 
@@ -115,10 +115,10 @@ export const gatheringKinds = {
 
 export type GatheringKind = keyof typeof gatheringKinds
 
-/** What follows from a kind; nothing from one this version does not know. */
+/** Returns a kind's definition, or undefined for a kind that this release does not know. */
 export const kindOf = (kind: string): Kind | undefined => (gatheringKinds as Readonly<Record<string, Kind>>)[kind]
 
 export const kindNames = Object.keys(gatheringKinds) as GatheringKind[]
 
-/** Only some are expected: a gathering of its own, beside those for the whole branch. */
+/** Returns whether only the committee or one group attends. Such a kind cannot share a gathering with the whole branch. */
 export const isForSome = (kind: string): boolean => ['COMMITTEE', 'GROUP'].includes(kindOf(kind)?.people ?? '')

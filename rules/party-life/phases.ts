@@ -1,4 +1,6 @@
-/** In which part of its life a gathering is. Everything that asks this asks here, so that a new state is given its place once. */
+/**
+ * Maps gathering states to lifecycle phases. Use these predicates instead of listing states, so that a new state is classified only here.
+ */
 const phases = {
   PLANNED: 'AHEAD',
   NOTIFIED: 'AHEAD',
@@ -14,11 +16,11 @@ export type GatheringState = keyof typeof phases
 
 const isIn = (state: string, ...among: string[]) => among.includes((phases as Record<string, string>)[state] ?? '')
 
-/** Not begun: the plan may still change. */
+/** Not started: the plan may still change. */
 export const isAhead = (state: string): boolean => isIn(state, 'AHEAD')
-/** Begun and not confirmed: roll and record may still be written. */
+/** Started but not confirmed: attendance and the record may still be edited. */
 export const isGoing = (state: string): boolean => isIn(state, 'GOING')
-/** Confirmed: it counts, and is only corrected in sight. */
+/** Confirmed or archived: the gathering counts, and can be changed only by a visible amendment. */
 export const isSettled = (state: string): boolean => isIn(state, 'SETTLED')
-/** Nothing more is to be done with it. */
+/** Confirmed, archived or cancelled: no work remains. */
 export const isOver = (state: string): boolean => isIn(state, 'SETTLED', 'CALLED_OFF')

@@ -1,4 +1,4 @@
-/** Given so many members with a vote, when so many come and so many agree, then — by tables, and by what must hold for any numbers. */
+/** Tests quorums and majorities with example tables and with properties over arbitrary numbers. */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { leastCandidates } from '../membership/candidates.ts'
@@ -16,8 +16,8 @@ import {
 const at = '532530'
 const when = { on: '2026-03-10', at }
 
-describe('how many must come', () => {
-  // n: with a vote · elect: four fifths · meet: half · pass: more than half · admit: more than half
+describe('thresholds', () => {
+  // n: eligible voters · elect: four fifths · meet: half · pass: more than half · admit: more than half
   test.each([
     { n: 3, elect: 3, meet: 2, pass: 2, admit: 2 },
     { n: 5, elect: 4, meet: 3, pass: 3, admit: 3 },
@@ -26,7 +26,7 @@ describe('how many must come', () => {
     { n: 23, elect: 19, meet: 12, pass: 12, admit: 12 },
     { n: 24, elect: 20, meet: 12, pass: 13, admit: 13 },
     { n: 50, elect: 40, meet: 25, pass: 26, admit: 26 },
-  ])('of $n: $elect to elect, $meet to meet, $pass to pass, $admit to admit', ({ n, elect, meet, pass, admit }) => {
+  ])('$n voters need $elect to elect, $meet to meet, $pass to pass, $admit to admit', ({ n, elect, meet, pass, admit }) => {
     for (const [judge, need] of [
       [electionQuorum, elect],
       [meetingQuorum, meet],
@@ -42,12 +42,12 @@ describe('how many must come', () => {
     expect(electionWinner({ eligible: n, present: n, agree: pass - 1 }, when).met).toBe(false)
   })
 
-  test('half is enough to meet and not enough to admit', () => {
+  test('exactly half is a quorum for a meeting but not for an admission', () => {
     expect(meetingQuorum({ eligible: 24, present: 12 }, when).met).toBe(true)
     expect(admissionQuorum({ eligible: 24, present: 12 }, when).met).toBe(false)
   })
 
-  test('without anybody to vote nothing is valid', () => {
+  test('a meeting without eligible voters is invalid', () => {
     expect(meetingQuorum({ eligible: 0, present: 0 }, when)).toMatchObject({
       met: false,
       sentence: { zh: '没有应到会有表决权的党员，会议无效，不能表决。《中国共产党支部工作条例（试行）》第十一条' },
@@ -55,8 +55,8 @@ describe('how many must come', () => {
   })
 })
 
-describe('the sentence', () => {
-  test('of a meeting with too few says by how many and by which article', () => {
+describe('the explanation', () => {
+  test('of a missed quorum gives the shortfall and the article', () => {
     const { sentence, ruleId, ruleVersion } = meetingQuorum({ eligible: 11, present: 5 }, when)
     expect(sentence).toEqual({
       zh: '应到会有表决权的党员11人，实到5人，须有6人（半数以上：5×2＜11），还差1人：会议无效，不能表决。《中国共产党支部工作条例（试行）》第十一条',
@@ -65,13 +65,13 @@ describe('the sentence', () => {
     expect([ruleId, ruleVersion]).toEqual(['MEET-GENERAL-Q', expect.stringMatching(/^1-[0-9a-f]{8}$/)])
   })
 
-  test('of a valid meeting does the sum again', () => {
+  test('of a valid meeting shows the calculation', () => {
     expect(meetingQuorum({ eligible: 11, present: 6 }, when).sentence.zh).toBe(
       '应到会有表决权的党员11人，实到6人，须有6人（半数以上：6×2≥11），达到法定人数。《中国共产党支部工作条例（试行）》第十一条',
     )
   })
 
-  test('of a committee names its members', () => {
+  test('of a committee meeting counts committee members', () => {
     expect(committeeQuorum({ eligible: 5, present: 2 }, when).sentence.zh).toBe(
       '应到会的委员5人，实到2人，须有3人（半数以上：2×2＜5），还差1人：会议无效，不能作出决定。《中国共产党支部工作条例（试行）》第十二条',
     )
@@ -83,13 +83,13 @@ describe('the sentence', () => {
     )
   })
 
-  test('of an election says four fifths and prints no article, since none is verified', () => {
+  test('of an election says four fifths and omits the unverified article', () => {
     expect(electionQuorum({ eligible: 11, present: 8 }, when).sentence.zh).toBe(
       '应到会有选举权的党员11人，实到8人，须有9人（五分之四以上：8×5＜11×4），还差1人：不能进行选举。《中国共产党基层组织选举工作条例》',
     )
   })
 
-  test('of a vote counts by those expected, not by those who came', () => {
+  test('of a vote is based on the expected voters, not on those present', () => {
     expect(resolution({ eligible: 11, agree: 5 }, when).sentence.zh).toBe(
       '应到会有表决权的党员11人，赞成5票，须有6票（超过半数：5×2≤11），还差1票，决议没有通过。《中国共产党支部工作条例（试行）》第十一条',
     )
@@ -102,14 +102,14 @@ describe('the sentence', () => {
   })
 })
 
-describe('差额', () => {
+describe('minimum candidates 差额', () => {
   test.each([
     { seats: 1, need: 2 },
     { seats: 3, need: 4 },
     { seats: 5, need: 6 },
     { seats: 7, need: 9 },
     { seats: 10, need: 12 },
-  ])('for $seats seats $need candidates', ({ seats, need }) => {
+  ])('$seats seats need $need candidates', ({ seats, need }) => {
     expect(leastCandidates(seats, when)).toMatchObject({
       need,
       sentence: { zh: `应选${seats}人，候选人差额不少于20%，至少提名${need}人。《中国共产党基层组织选举工作条例》` },
@@ -121,7 +121,7 @@ describe('for any numbers', () => {
   const heads = fc.integer({ min: 0, max: 100_000 })
   const quorums = fc.constantFrom(meetingQuorum, committeeQuorum, admissionQuorum, electionQuorum)
 
-  test('one more never makes a valid meeting invalid, and one more expected never makes an invalid one valid', () => {
+  test('an extra attendee never breaks a quorum, and an extra expected voter never creates one', () => {
     fc.assert(
       fc.property(heads, heads, quorums, (eligible, present, judge) => {
         const { met } = judge({ eligible, present }, when)
@@ -131,7 +131,7 @@ describe('for any numbers', () => {
     )
   })
 
-  test('the number needed is the smallest that is enough, and is reached when all come', () => {
+  test('the required number is minimal and never exceeds the eligible voters', () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 100_000 }), quorums, (eligible, judge) => {
         const { need } = judge({ eligible, present: 0 }, when)
@@ -142,7 +142,7 @@ describe('for any numbers', () => {
     )
   })
 
-  test('the four tests are ordered: who may elect may admit, who may admit may meet', () => {
+  test('an election quorum implies an admission quorum, which implies a meeting quorum', () => {
     fc.assert(
       fc.property(heads, heads, (eligible, present) => {
         const counted = { eligible, present: Math.min(present, eligible) }
@@ -152,7 +152,7 @@ describe('for any numbers', () => {
     )
   })
 
-  test('they agree with the fractions of the regulations in whole numbers', () => {
+  test('results match the integer formulas of the regulations', () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 100_000 }), heads, (eligible, n) => {
         expect(meetingQuorum({ eligible, present: n }, when).met).toBe(n * 2 >= eligible && n > 0)
@@ -163,7 +163,7 @@ describe('for any numbers', () => {
     )
   })
 
-  test('the denominator is who is expected: how many came changes no vote', () => {
+  test('the number present does not change the votes needed to win', () => {
     fc.assert(
       fc.property(heads, heads, heads, heads, (eligible, agree, some, others) => {
         expect(electionWinner({ eligible, present: some, agree }, when).met).toBe(
@@ -174,12 +174,12 @@ describe('for any numbers', () => {
   })
 })
 
-/** Seen to fail: one of 254 was “有效” in green, as if a rule had been met. */
+/** Without a quorum rule, 1 of 254 must not be shown as “有效”, which would suggest that a rule was met. */
 test.each([
   { present: 0, reads: 'NOBODY', zh: '没有人到会，不能计入' },
   { present: 1, reads: 'FEW', zh: '规定没有最低人数，这次只来了 1 人（应到 254 人）' },
   { present: 127, reads: 'NO_MINIMUM', zh: '规定没有最低人数' },
-])('where no rule says how many must come, $present of 254 read as $reads', ({ present, reads, zh }) => {
+])('without a quorum rule, $present of 254 present is classified as $reads', ({ present, reads, zh }) => {
   const counted = { eligible: 254, present }
   expect(readVerdict({ ...counted, valid: present > 0, ruleId: null })).toBe(reads)
   expect(withoutQuorum(counted).zh).toContain(zh)

@@ -9,19 +9,19 @@ import { count, nationalDefault, type CitedVerdict, type LocalizedText, type Rul
 export interface Attendance {
   /** 应到会有表决权, or the members of a committee. */
   eligible: number
-  /** Those of them who are present. */
+  /** Eligible members who are present. */
   present: number
 }
 
 export interface Quorum extends CitedVerdict, Attendance {
   met: boolean
-  /** The fewest who make it valid. */
+  /** The minimum attendance. */
   need: number
   /** How many are still missing; 0 when met. */
   missing: number
 }
 
-/** Who is counted, and what cannot happen without them. */
+/** Message parts: the counted group, and the consequence of missing the quorum. */
 interface Words {
   who: LocalizedText
   without: LocalizedText
@@ -31,39 +31,39 @@ const voters: LocalizedText = { zh: '应到会有表决权的党员', en: 'membe
 
 const committee: LocalizedText = { zh: '应到会的委员', en: 'members of the committee' }
 
-/** 半数以上 of those with a vote, or of the committee. */
+/** These meetings need at least half (半数以上) of the voters or of the committee. */
 const meetings = {
   'MEET-GENERAL-Q': { who: voters, without: { zh: '会议无效，不能表决', en: 'the meeting is not valid and cannot vote' } },
   'MEET-COMMITTEE-Q': { who: committee, without: { zh: '会议无效，不能作出决定', en: 'the meeting is not valid and decides nothing' } },
 } as const satisfies Readonly<Record<string, Words>>
 
-/** Rules that say how many must come to a kind of meeting. */
+/** Ids of the quorum rules for kinds of meeting. */
 export type QuorumRule = keyof typeof meetings
 
 export const quorumBy = (ruleId: QuorumRule, counted: Attendance, when: RuleContext): Quorum =>
   quorum(counted, when, ruleId, 'present', meetings[ruleId])
 
-/** 支部党员大会. */
+/** Checks the quorum of a general meeting 支部党员大会. */
 export const meetingQuorum = (counted: Attendance, when: RuleContext): Quorum => quorumBy('MEET-GENERAL-Q', counted, when)
 
-/** 支部委员会会议. */
+/** Checks the quorum of a branch committee meeting 支部委员会会议. */
 export const committeeQuorum = (counted: Attendance, when: RuleContext): Quorum => quorumBy('MEET-COMMITTEE-Q', counted, when)
 
-/** Deciding on cadres: two thirds of the committee. */
+/** Checks the quorum for cadre decisions: two thirds of the committee. */
 export const cadreQuorum = (counted: Attendance, when: RuleContext): Quorum =>
   quorum(counted, when, 'CADRE-QUORUM', 'present', {
     who: committee,
     without: { zh: '不能讨论决定干部任免', en: 'nothing can be decided on cadres' },
   })
 
-/** A meeting on admission or 转正: stricter, 超过半数. */
+/** Checks the stricter quorum for admission or full membership 转正: more than half (超过半数). */
 export const admissionQuorum = (counted: Attendance, when: RuleContext): Quorum =>
   quorum(counted, when, 'DEV-15A', 'present', {
     who: voters,
     without: { zh: '会议无效，不能讨论接收和转正', en: 'the meeting is not valid and cannot decide on admissions' },
   })
 
-/** An election: 五分之四以上, in the room and in person (ELEC-NO-PROXY). */
+/** Checks the election quorum: at least four fifths (五分之四以上), on site and in person (ELEC-NO-PROXY). */
 export const electionQuorum = (counted: Attendance, when: RuleContext): Quorum =>
   quorum(counted, when, 'ELEC-QUORUM', 'test', {
     who: { zh: '应到会有选举权的党员', en: 'electors' },
@@ -91,11 +91,11 @@ function quorum({ eligible, present }: Attendance, when: RuleContext, ruleId: st
   return { met, eligible, present, need, missing, ...withSource(ruleId, when, sentence) }
 }
 
-/** Did fewer come than one would expect? Said where no rule asks for a number, as advice (RECORD-CHECK). */
+/** Returns whether attendance is low (RECORD-CHECK). It is only advice, for meetings without a quorum rule. */
 export const isFew = ({ eligible, present }: Attendance): boolean =>
   present * 100 < eligible * count('RECORD-CHECK', 'fewPercent', nationalDefault)
 
-/** Theme days, lectures and group meetings: no rule states how many must come, and the sentence says so instead of calling it valid. */
+/** Describes attendance at theme days, lectures and group meetings. They have no quorum rule, so the text does not call them valid. */
 export function withoutQuorum(counted: Attendance): LocalizedText {
   const { eligible: expected, present } = counted
   if (present === 0) {
@@ -117,7 +117,7 @@ interface Judged extends Attendance {
   ruleId: string | null
 }
 
-/** How a verdict is read: a rule that is missing is not a rule that is met. */
+/** Classifies a verdict for display. It distinguishes “no quorum rule” from “quorum met”. */
 export function readVerdict({ valid, ruleId, ...counted }: Judged): 'VALID' | 'NOT_VALID' | 'NO_MINIMUM' | 'FEW' | 'NOBODY' {
   if (ruleId !== null) return valid ? 'VALID' : 'NOT_VALID'
   return !valid ? 'NOBODY' : isFew(counted) ? 'FEW' : 'NO_MINIMUM'
@@ -129,7 +129,7 @@ export interface Vote extends CitedVerdict {
   missing: number
 }
 
-/** Which rule says how many must agree, and among whom. */
+/** The majority rule and the counted group for each kind of resolution. */
 const passing = {
   ORDINARY: ['MEET-GENERAL-Q', voters],
   ADMISSION: ['DEV-15B', voters],
@@ -138,8 +138,8 @@ const passing = {
 } as const
 
 /**
- * A resolution passes when more than half of 应到会有表决权 agree. For an admission `agree` includes the written opinions handed in
- * before the meeting by absent full members (DEV-15B); for anything else it never does.
+ * Checks whether more than half of the expected voters 应到会有表决权 agree. Only for an admission, `agree` includes written opinions that
+ * absent full members submitted before the meeting (DEV-15B).
  */
 export function resolution(
   { eligible, agree, kind = 'ORDINARY' }: { eligible: number; agree: number; kind?: keyof typeof passing },
@@ -152,7 +152,7 @@ export function resolution(
   })
 }
 
-/** Elected by more than half of the base: those expected, or those present where the province has set ELEC-WINNER so. */
+/** Checks whether a candidate has more than half of the expected voters, or of those present if ELEC-WINNER is overridden that way. */
 export function electionWinner({ eligible, present, agree }: Attendance & { agree: number }, when: RuleContext): Vote {
   const byPresent = wording('ELEC-WINNER', 'winnerBase', when) === 'PRESENT'
   const who = byPresent ? { zh: '实到会有选举权的党员', en: 'electors present' } : { zh: '应到会有选举权的党员', en: 'electors' }

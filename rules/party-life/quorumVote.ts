@@ -1,15 +1,15 @@
-/** A vote as it is taken in the room: does the count add up, and what does the rule of its kind say of it? Asked while the numbers are typed. */
+/** Validates vote counts and decides whether a vote passed. Forms call these functions while the user types. */
 import { cite, said } from '../cite.ts'
 import { admissionQuorum, cadreQuorum, committeeQuorum, electionQuorum, electionWinner, meetingQuorum, resolution } from './quorum.ts'
 import type { CitedVerdict, LocalizedText, RuleContext } from '../rule.ts'
 
-/** Heads of a roster: who is expected, who came, and the same among those with a vote. */
+/** A roster's counts: expected and present members, overall and among voters. */
 export interface Heads {
   expected: number
   present: number
   eligible: number
   presentVoting: number
-  /** In the room: those who take part from afar cast no paper. */
+  /** Voters on site. Remote participants cannot cast paper ballots. */
   presentVotingOnsite: number
 }
 
@@ -27,7 +27,7 @@ export function headsOf(roster: readonly { state: string; expected: boolean; has
   }
 }
 
-/** What became of the papers of a secret ballot. */
+/** Ballots issued, returned and invalid in a secret vote. */
 export interface Papers {
   given: number
   returned: number
@@ -51,13 +51,13 @@ export interface Judged extends CitedVerdict {
   passed: boolean
 }
 
-/** Who decides, on which day and in which county. */
+/** The voting body, with the date and county that select the rules. */
 export interface Deciders extends RuleContext {
   /** The members of a branch, its committee (支委会), or a committee above branches (党委会). */
   who: 'MEMBERS' | 'BRANCH_COMMITTEE' | 'COMMITTEE'
 }
 
-/** Judges one vote by the rule of its kind and of those who decide; elections count only those in the room. */
+/** Evaluates a vote under the rule for its kind and voting body. Elections count only voters on site. */
 export function judgeVote(cast: Cast, { eligible, presentVoting, presentVotingOnsite }: Heads, deciders: Deciders): Judged {
   if (cast.kind === 'ELECTION') {
     const quorum = electionQuorum({ eligible, present: presentVotingOnsite }, deciders)
@@ -70,7 +70,7 @@ export function judgeVote(cast: Cast, { eligible, presentVoting, presentVotingOn
   return judged(eligible, presentVoting, enough, resolution({ eligible, agree, kind }, deciders))
 }
 
-/** How many must be there, and which rule says how many must agree. No rule states a minimum for a committee above branches. */
+/** The quorum check and majority rule for each voting body. No rule sets a quorum for a committee above branches. */
 const ordinary = {
   MEMBERS: [meetingQuorum, 'ORDINARY'],
   BRANCH_COMMITTEE: [committeeQuorum, 'COMMITTEE'],
@@ -80,19 +80,19 @@ const special = { ADMISSION: [admissionQuorum, 'ADMISSION'], CADRE: [cadreQuorum
 
 type Test = CitedVerdict & { met: boolean }
 
-/** Without enough people there is nothing to pass: then the quorum is what is said. */
+/** If the quorum is missed, the vote fails and the result explains the quorum. */
 function judged(eligible: number, present: number, quorum: Test | undefined, passing: Test): Judged {
   const { met, sentence, ruleId, ruleVersion } = quorum?.met === false ? quorum : passing
   return { eligible, present, passed: met, sentence, ruleId, ruleVersion }
 }
 
-/** What does not add up, at which number; undefined when all does. */
+/** A validation error and its field. */
 export interface Amiss {
   field: 'agree' | 'writtenOpinions' | 'papers'
   sentence: LocalizedText
 }
 
-/** More votes than people, opinions of people who were there, papers that came from nowhere. */
+/** Validates a vote's numbers: votes against attendance, written opinions against absences, and ballot counts. */
 export function votesAmiss(cast: Cast, heads: Heads): Amiss | undefined {
   const present = cast.kind === 'ELECTION' ? heads.presentVotingOnsite : heads.presentVoting
   const votes = cast.agree + cast.against + cast.abstain
@@ -129,7 +129,7 @@ function opinionsAmiss({ kind, writtenOpinions }: Cast, { eligible, presentVotin
   }
 }
 
-/** Papers given out, come back, and what stands on them (ELEC-BALLOT-VALID). */
+/** Checks that ballots issued, ballots returned and votes are consistent (ELEC-BALLOT-VALID). */
 function papersAmiss({ ballot, papers }: Cast, votes: number, present: number): Amiss | undefined {
   if (papers === null) return undefined
   const { given, returned, invalid } = papers
@@ -156,7 +156,7 @@ function papersAmiss({ ballot, papers }: Cast, votes: number, present: number): 
   return undefined
 }
 
-/** How the papers of a secret ballot went, with the rule that makes it a valid one. */
+/** Describes the ballot counts of a valid secret vote, and cites the rule. */
 export function papersSentence({ given, returned, invalid }: Papers, when: RuleContext): CitedVerdict {
   return said('ELEC-BALLOT-VALID', when, {
     zh: `发出${given}张，收回${returned}张，其中废票${invalid}张：收回不多于发出，投票有效`,

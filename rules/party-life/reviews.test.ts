@@ -1,4 +1,4 @@
-/** Given a branch at the end of its year: how many may be 优秀, who has still to talk with whom, and whose political birthday it is. */
+/** Tests the 优秀 quota, the required talks and political birthdays. */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { excellentQuota, gradeIsNoDecision, politicalBirthday, preparationSteps, talksAsked } from './reviews.ts'
@@ -6,26 +6,26 @@ import { excellentQuota, gradeIsNoDecision, politicalBirthday, preparationSteps,
 const at = '532530'
 const when = { on: '2026-03-10', at }
 
-describe('“优秀” for at most a third', () => {
+describe('the “优秀” quota of one third', () => {
   test.each([
     { members: 2, most: 0 },
     { members: 3, most: 1 },
     { members: 11, most: 3 },
     { members: 12, most: 4 },
     { members: 50, most: 16 },
-  ])('of $members: $most', ({ members, most }) => {
+  ])('$members members allow $most', ({ members, most }) => {
     expect(excellentQuota(members, most, when)).toMatchObject({ met: true, most })
     expect(excellentQuota(members, most + 1, when)).toMatchObject({ met: false, most })
   })
 
-  test('the sum stands in the sentence', () => {
+  test('the message shows the calculation', () => {
     expect(excellentQuota(11, 4, when).sentence.zh).toBe(
       '参加评议11人，“优秀”一般不超过三分之一，即3人；现为4人（11＜4×3），多1人。《中国共产党支部工作条例（试行）》',
     )
     expect(excellentQuota(11, 3, when).sentence.zh).toContain('11≥3×3')
   })
 
-  test('for any branch the most is within a third and one more is not', () => {
+  test('is the largest number within a third, for any branch size', () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 5000 }), (members) => {
         const { most } = excellentQuota(members, 0, when)
@@ -40,7 +40,7 @@ describe('谈心谈话', () => {
   const committee = new Set(['李', '白'])
   const metOf = (talks: [string, string][]) => talksAsked(members, committee, talks, when).map(({ met }) => met)
 
-  test('each pair of the committee, each member with one of it, each member with another', () => {
+  test('requires talks within the committee, between the committee and members, and between members', () => {
     expect(metOf([])).toEqual([false, false, false])
     expect(metOf([['白', '李']])).toEqual([true, false, false])
     expect(
@@ -52,12 +52,12 @@ describe('谈心谈话', () => {
     ).toEqual([false, true, true])
   })
 
-  test('says by name who has not, and never how often anybody has', () => {
+  test('names the members without a talk and shows no counts per person', () => {
     const [, withMembers] = talksAsked(members, committee, [['普', '李']], when)
     expect(withMembers?.sentence.zh).toBe('委员和党员之间每年一般不少于1次：王还没有谈。《中国共产党支部工作条例（试行）》')
   })
 
-  test('asks nothing of those who have nobody to talk with', () => {
+  test('requires no talk when a member has no possible partner', () => {
     expect(talksAsked([{ memberId: 'a', name: 'a' }], new Set(), [], when).every(({ met }) => met)).toBe(true)
   })
 })
@@ -69,7 +69,7 @@ test('the political birthday is the anniversary of joining, from the first year 
   expect(politicalBirthday('2026-07-01', '2026-07')).toBeUndefined()
 })
 
-test('preparing and grading are what the rules say', () => {
+test('preparation steps and the grade disclaimer come from the rules', () => {
   expect(preparationSteps(when)).toEqual(['STUDY', 'TALKS', 'OPINIONS', 'SELF_CHECK'])
   expect(gradeIsNoDecision().sentence.zh).toContain('《中国共产党不合格党员组织处置办法》')
 })

@@ -1,17 +1,20 @@
-/** 组织生活会, 民主评议党员, 谈心谈话 and 政治生日: what the rules ask, and the sum a person can do again. */
+/** Rules for organisational life meetings 组织生活会, member reviews 民主评议党员, talks 谈心谈话 and political birthdays 政治生日. */
 import { fractionOf, inSigns } from '../arithmetic.ts'
 import { cite, said } from '../cite.ts'
 import { addYears } from '../dates.ts'
 import { count, nationalDefault, rule, type CitedVerdict, ruled, type LocalizedText, type RuleContext } from '../rule.ts'
 
 export interface Quota extends CitedVerdict {
-  /** Within the share the rule gives. */
+  /** The quota is not exceeded. */
   met: boolean
-  /** The most who may be 优秀. */
+  /** Maximum number of members graded 优秀. */
   most: number
 }
 
-/** “优秀” generally for at most a third of the members of the branch. Source: LIFE-REVIEW. @param members everybody reviewed, on probation too */
+/**
+ * Checks the “优秀” quota: generally at most a third of the branch. Source: LIFE-REVIEW.
+ * @param members all reviewed members, including probationary members
+ */
 export function excellentQuota(members: number, excellent: number, when: RuleContext): Quota {
   const fraction = fractionOf('LIFE-REVIEW', 'excellent', when)
   const product = members * fraction.per
@@ -29,7 +32,7 @@ export function excellentQuota(members: number, excellent: number, when: RuleCon
   }
 }
 
-/** A grade is an opinion, never a decision about 党籍: that has a procedure of its own. Source: MEM-DISPOSAL. */
+/** Returns the disclaimer that a grade is not a decision on membership 党籍, which has its own procedure. Source: MEM-DISPOSAL. */
 export function gradeIsNoDecision(): CitedVerdict {
   const source = cite('MEM-DISPOSAL')
   return ruled('MEM-DISPOSAL', nationalDefault, {
@@ -38,15 +41,15 @@ export function gradeIsNoDecision(): CitedVerdict {
   })
 }
 
-/** What comes before the meeting, in the order of the rule. Source: LIFE-ORG-MEETING. */
+/** Lists the steps before the meeting, in the rule's order. Source: LIFE-ORG-MEETING. */
 export function preparationSteps(when: RuleContext): string[] {
   const steps = rule('LIFE-ORG-MEETING', when).params['prepare']
   return Array.isArray(steps) ? steps.filter((step): step is string => typeof step === 'string') : []
 }
 
-/** Fewer ballots from phones than this are not counted, since the sum would tell who wrote what. Source: LIFE-BALLOT. */
+/** Returns the minimum number of phone ballots for counting. With fewer, totals would reveal individual votes. Source: LIFE-BALLOT. */
 export const ballotsToCount = (): number => count('LIFE-BALLOT', 'countFrom', nationalDefault)
-/** Fewer votes than this are not shown to the person they are about. Source: LIFE-BALLOT. */
+/** Returns the minimum number of votes before the reviewed member may see them. Source: LIFE-BALLOT. */
 export const votesToShow = (): number => count('LIFE-BALLOT', 'showFrom', nationalDefault)
 
 interface Named {
@@ -60,8 +63,8 @@ export interface TalkAsked extends CitedVerdict {
 }
 
 /**
- * Who has talked with whom this year, against what the rule asks: 委员之间, 委员和党员之间, 党员和党员之间 at least so often. In words and by
- * name, in the order given; nobody is counted against anybody. Source: LIFE-TALK.
+ * Checks the year's talks against the three requirements: 委员之间, 委员和党员之间 and 党员和党员之间. Messages name the members with
+ * missing talks, in input order, and never rank members. Source: LIFE-TALK.
  * @param talks pairs of member ids, in any order
  */
 export function talksAsked(
@@ -113,7 +116,10 @@ export interface PoliticalBirthday {
   years: number
 }
 
-/** 政治生日: the anniversary of the day one joined, in the year of that month; undefined in any other month and in the year of joining itself. @param month `YYYY-MM` */
+/**
+ * Returns the anniversary of joining 政治生日 if it falls in `month`. Undefined in other months and in the year of joining.
+ * @param month `YYYY-MM`
+ */
 export function politicalBirthday(joinedOn: string, month: string): PoliticalBirthday | undefined {
   const years = Number(month.slice(0, 4)) - Number(joinedOn.slice(0, 4))
   if (joinedOn.slice(5, 7) !== month.slice(5) || years < 1) return undefined

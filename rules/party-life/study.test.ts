@@ -5,14 +5,14 @@ const at = '532530'
 
 const lessons = (n: number, minutes: number, training = false) => Array.from({ length: n }, () => ({ minutes, training }))
 
-test('a member is told what is missing of 32, and in the years after that it stayed less', () => {
+test('reports the hours missing from 32 as remaining during the year and as a shortfall afterwards', () => {
   const now = learningOf(lessons(12, 90), false, '2026', '2026-11-25', at)
   expect(now).toMatchObject({ tenths: 180, requiredTenths: 320, missingTenths: 140, ruleId: 'EDU-HOURS-MEMBER' })
   expect(now.sentence.zh).toContain('还差14学时')
   expect(learningOf(lessons(12, 90), false, '2026', '2027-01-01', at).sentence.zh).toContain('少14学时')
 })
 
-test('32 hours to the minute are reached, one minute less is not', () => {
+test('exactly 32 hours meets the requirement, and one minute less does not', () => {
   expect(learningOf(lessons(32, 60), false, '2026', '2026-12-31', at)).toMatchObject({ missingTenths: 0 })
   expect(learningOf([...lessons(31, 60), ...lessons(1, 59)], false, '2026', '2026-12-31', at)).toMatchObject({
     tenths: 319,
@@ -20,7 +20,7 @@ test('32 hours to the minute are reached, one minute less is not', () => {
   })
 })
 
-test('who leads is asked for 56 and a training', () => {
+test('a branch leader needs 56 hours and one training course', () => {
   const alone = learningOf(lessons(56, 60), true, '2026', '2026-12-01', at)
   expect(alone).toMatchObject({ missingTenths: 0, trainingsMissing: 1 })
   expect(alone.sentence.zh).toContain('还差1次集中培训')
@@ -34,7 +34,7 @@ test('a gathering never counts for longer than it lasted', () => {
   expect([0, 5, 187, 320].map(inHours)).toEqual(['0', '0.5', '18.7', '32'])
 })
 
-test('a class counts in the year in which it was, eight hours a day at most', () => {
+test('a class is split between calendar years and counts at most eight hours a day', () => {
   const week = { firstDay: '2026-12-30', lastDay: '2027-01-02', hours: 32 }
   expect(['2026', '2027', '2028'].map((year) => minutesInYear(week, year, at))).toEqual([16 * 60, 16 * 60, 0])
   const day = { firstDay: '2026-03-10', lastDay: '2026-03-10' }

@@ -18,17 +18,20 @@ export interface Learning extends CitedVerdict {
   tenths: number
   requiredTenths: number
   missingTenths: number
-  /** 集中培训 still to be taken part in. */
+  /** Number of training courses 集中培训 still required. */
   trainingsMissing: number
 }
 
-/** Minutes of a gathering that count: those planned for study, and never more than it lasted. @param lasted minutes, null while not known */
+/**
+ * Returns a gathering's planned study minutes, capped at its duration.
+ * @param lasted the duration in minutes; null if not yet known
+ */
 export function minutesThatCount(items: readonly { minutes: number }[], lasted: number | null): number {
   const planned = items.reduce((sum, { minutes }) => sum + minutes, 0)
   return lasted === null ? planned : Math.min(planned, Math.max(0, Math.trunc(lasted)))
 }
 
-/** What somebody attended of a class 培训班. */
+/** A member's attendance at a class 培训班. */
 export interface Attended {
   firstDay: string
   lastDay: string
@@ -36,8 +39,8 @@ export interface Attended {
 }
 
 /**
- * Minutes of a class that count in a calendar year: one over New Year is divided by its days, and no day counts for more than is laid down, whatever was announced.
- * Source: EDU-TRAINING-DAY, EDU-HOUR-LENGTH
+ * Returns the minutes of a class that count in a calendar year. A class across New Year is split by days. Hours per day are capped,
+ * whatever was announced. Source: EDU-TRAINING-DAY, EDU-HOUR-LENGTH.
  */
 export function minutesInYear({ firstDay, lastDay, hours }: Attended, year: string, at: string): number {
   const when = { on: `${year}-01-01`, at }
@@ -49,18 +52,18 @@ export function minutesInYear({ firstDay, lastDay, hours }: Attended, year: stri
   return Math.round((counted * count('EDU-HOUR-LENGTH', 'minutes', when) * within) / days)
 }
 
-/** 学时 in tenths, rounded down. Source: EDU-HOUR-LENGTH */
+/** Converts minutes to tenths of a study hour 学时, rounded down. Source: EDU-HOUR-LENGTH. */
 export const tenthsOf = (minutes: number, when: RuleContext): number =>
   Math.trunc((minutes * 10) / count('EDU-HOUR-LENGTH', 'minutes', when))
 
-/** 187 → 18.7, 320 → 32. */
+/** Formats tenths as hours: 187 → 18.7, 320 → 32. */
 export const inHours = (tenths: number): string => (tenths % 10 === 0 ? `${tenths / 10}` : (tenths / 10).toFixed(1))
 
 /**
- * What of the year's learning is on record and what is still missing, in words.
- * @param leads secretary or member of the committee: asked for more
- * @param today decides whether the year is still running
- * @param at county; a year is judged by what was laid down when it began
+ * Calculates a member's recorded and missing study hours for a year, with an explanation.
+ * @param leads true for a secretary or committee member, who needs more hours
+ * @param today decides whether the year has ended
+ * @param at county code; the rule version of 1 January applies
  */
 export function learningOf(record: readonly Learned[], leads: boolean, year: string, today: string, at: string): Learning {
   const when = { on: `${year}-01-01`, at }

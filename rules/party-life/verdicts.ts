@@ -1,4 +1,4 @@
-/** Is each part of a gathering valid? Each is asked of its own rule. */
+/** Decides whether each segment of a gathering is valid under its own quorum rule. */
 import { dayOf } from '../dates.ts'
 import { kindOf } from './gatheringKinds.ts'
 import { isGoing } from './phases.ts'
@@ -6,18 +6,18 @@ import { quorumBy, readVerdict, withoutQuorum } from './quorum.ts'
 import type { Deciders, Heads } from './quorumVote.ts'
 import type { RuleContext } from '../rule.ts'
 
-/** Do these segments make it a meeting of the committee, which decides by its own members? */
+/** Returns whether the segments make this a committee meeting, where only committee members vote. */
 export const isOfCommittee = (segments: readonly { kind: string }[]): boolean =>
   segments.some(({ kind }) => kindOf(kind)?.people === 'COMMITTEE')
 
 interface Held {
   county: string
-  /** YYYY-MM-DD; null until it has begun. */
+  /** YYYY-MM-DD; null until the gathering starts. */
   heldOn: string | null
   plannedStart: string
 }
 
-/** By which wording a gathering is judged: that of the day it was held, or is planned for, in its county. */
+/** Returns the rule context of a gathering: its county and its actual date, or else its planned date. */
 export const whenHeld = ({ county, heldOn, plannedStart }: Held): RuleContext => ({
   on: heldOn ?? dayOf(new Date(plannedStart)),
   at: county,
@@ -29,15 +29,14 @@ interface Meeting extends Held {
   aboveBranches: boolean
 }
 
-/** Who decides at this meeting, and whose rules hold. */
+/** Returns a meeting's voting body and rule context. */
 export const decidersAt = (meeting: Meeting): Deciders => ({
   ...whenHeld(meeting),
   who: meeting.aboveBranches ? 'COMMITTEE' : isOfCommittee(meeting.segments) ? 'BRANCH_COMMITTEE' : 'MEMBERS',
 })
 
 /**
- * The verdict on one segment, with its sentence. A segment without a stated quorum counts when somebody came. The rules for meetings of a branch and its
- * committee are not those of a committee above.
+ * Evaluates one segment. Without a quorum rule, one attendee makes it valid. Branch quorum rules do not apply to committees above branches.
  */
 export function verdictOn<Kind extends string>(segment: { id: string; kind: Kind }, counted: Heads, deciders: Deciders) {
   const base = { segmentId: segment.id, kind: segment.kind }
@@ -68,7 +67,7 @@ export function verdictOn<Kind extends string>(segment: { id: string; kind: Kind
   }
 }
 
-/** How it stands while the roll is open; nothing before and after. */
+/** Returns provisional verdicts while attendance can be edited; otherwise an empty list. */
 export function liveVerdicts<Kind extends string>(
   gathering: Omit<Meeting, 'segments'> & { state: string; segments: readonly { id: string; kind: Kind }[] },
   counted: Heads,

@@ -1,6 +1,6 @@
 /**
- * What does not fit in what somebody is about to hand in, as far as it can be seen without the platform: asked by the phone before it writes an act
- * down, and by the platform before it stores it.
+ * Input validation that needs no database. The phone runs it before queuing an offline command, and the server before storing data. Each
+ * validator returns the first violation, or undefined.
  */
 import { addDays, dayOf } from '../dates.ts'
 import { isForSome, kindOf } from './gatheringKinds.ts'
@@ -8,16 +8,19 @@ import { type Cast, headsOf, votesAmiss } from './quorumVote.ts'
 import { count, type LocalizedText, type RuleContext } from '../rule.ts'
 
 export interface Violation {
-  /** The code of the refusal. */
+  /** The API error code. */
   code: string
-  /** The field of the body it is said at. */
+  /** Path of the invalid field in the request body. */
   field: string
   sentence: LocalizedText
 }
 
 const misfit = (code: string, field: string, zh: string, en: string): Violation => ({ code, field, sentence: { zh, en } })
 
-/** Is a record written today one that is entered late? Source: MEET-LATE-ENTRY. @param held the day and the county it was held in */
+/**
+ * Returns whether a record written today is a late entry. Source: MEET-LATE-ENTRY.
+ * @param held the meeting's date and county
+ */
 export const isLateEntry = (held: RuleContext, today: string): boolean =>
   today > addDays(held.on, count('MEET-LATE-ENTRY', 'withinDays', held))
 
@@ -30,7 +33,7 @@ interface Held {
   lateReason: string
 }
 
-/** When it was held. */
+/** Validates a meeting's actual start and end. */
 export function timesAmiss({ actualStart, actualEnd }: Pick<Held, 'actualStart' | 'actualEnd'>, now: Date): Violation | undefined {
   const [from, until] = [Date.parse(actualStart), Date.parse(actualEnd)]
   if (Number.isNaN(from)) return misfit('INVALID', 'actualStart', '请填写哪天几点开始。', 'Say when it began.')
@@ -45,7 +48,10 @@ export function timesAmiss({ actualStart, actualEnd }: Pick<Held, 'actualStart' 
   return undefined
 }
 
-/** When it was held, who hosted, and why it is entered late. @param at the county it was held in */
+/**
+ * Validates a record's times, its host, and the reason for a late entry.
+ * @param at the meeting's county
+ */
 export function heldAmiss({ actualStart, actualEnd, hostId, lateReason }: Held, now: Date, at: string): Violation | undefined {
   const amiss = timesAmiss({ actualStart, actualEnd }, now)
   if (amiss !== undefined) return amiss
@@ -63,7 +69,7 @@ interface Recorded {
 }
 type Roster = readonly { memberId: string; state: string; expected: boolean; hasVote: boolean }[]
 
-/** Who hosted, who spoke and how many voted, against the roll. */
+/** Validates the host, speakers and vote counts against the roster. */
 export function rollAmiss({ hostId, speeches, resolutions }: Recorded, roster: Roster): Violation | undefined {
   const known = new Set(roster.map(({ memberId }) => memberId))
   if (!known.has(hostId)) return misfit('NOT_ON_ROSTER', 'hostId', '主持人应在名单上。', 'The host must be on the roster.')
@@ -87,7 +93,7 @@ interface Planned {
   plannedEnd: string | null
 }
 
-/** No kind or no name, kinds that cannot be one gathering, a group meeting of no group, and an end before the start. */
+/** Validates a plan: it needs a title, compatible kinds, a group for a group meeting, and an end after the start. */
 export function planAmiss({ title, segments, groupId, plannedStart, plannedEnd }: Planned): Violation | undefined {
   const kinds = segments.map(({ kind }) => kind)
   if (kinds.length === 0) return misfit('INVALID', 'segments', '至少选一种活动。', 'Choose at least one kind.')
@@ -108,13 +114,13 @@ export function planAmiss({ title, segments, groupId, plannedStart, plannedEnd }
   return endAmiss({ plannedStart, plannedEnd })
 }
 
-/** An end before the start. */
+/** Checks that the planned end, if any, is after the start. */
 export function endAmiss({ plannedStart, plannedEnd }: Pick<Planned, 'plannedStart' | 'plannedEnd'>): Violation | undefined {
   if (plannedEnd === null || Date.parse(plannedEnd) > Date.parse(plannedStart)) return undefined
   return misfit('INVALID', 'plannedEnd', '结束时间应晚于开始时间。', 'The end must be after the start.')
 }
 
-/** Days of a departure, YYYY-MM-DD. */
+/** Checks that the expected return is not before the departure. Dates are YYYY-MM-DD. */
 export function departureAmiss({
   outOn,
   expectedBackOn = null,
@@ -126,6 +132,6 @@ export function departureAmiss({
   return misfit('DATES_DISAGREE', 'expectedBackOn', '预计返回不能早于外出日期。', 'One cannot be back before having left.')
 }
 
-/** A visit is noted after it was made. @param on YYYY-MM-DD, as `today` */
+/** Checks that a visit is not in the future. Dates are YYYY-MM-DD. */
 export const visitAmiss = ({ on }: { on: string }, today: string): Violation | undefined =>
   on > today ? misfit('INVALID', 'on', '去过之后再记。', 'Note it when you have been there.') : undefined

@@ -1,4 +1,4 @@
-/** Given what a branch did last year and its fixed days, when the next year is planned, then it is as usual, and nothing asked is left out. */
+/** Tests that a year's plan follows the branch's series and habits, and covers all duties. */
 import { describe, expect, test } from 'vitest'
 import type { AskedDuty, KnownGathering } from './arrangeNeeds.ts'
 import { calendarOf } from '../calendar.ts'
@@ -44,7 +44,7 @@ const duty = (ruleId: string, kind: AskedDuty['kind'], period: string, start: st
   done: required,
 })
 
-/** As they are listed at the end of 2026, for a branch without a committee. */
+/** The duties at the end of 2026 of a branch without a committee. */
 const duties = [
   duty('MEET-THEME', 'THEME_DAY', '2026-12', '2026-12-01', '2026-12-31'),
   duty('MEET-GENERAL', 'GENERAL_MEETING', '2026-Q4', '2026-10-01', '2026-12-31'),
@@ -65,18 +65,18 @@ describe('a series', () => {
     expect(seriesDayInWords(on).zh).toBe(zh)
   })
 
-  test('has only its months and its time', () => {
+  test('has dates only in its selected months and after its start', () => {
     expect(daysOfSeries({ ...series, months: [3, 6], from: '2027-04-01' }, calendar)).toEqual(['2027-06-05'])
   })
 })
 
-test('without a series the usual day, hour and place are those of last year', () => {
+test('without a series, the usual day, time and place come from last year', () => {
   const last = ['2026-03-11', '2026-04-12', '2026-05-13'].map((day) => held(day, ['THEME_DAY']))
   expect(habitsOf([], last, calendar)[0]).toMatchObject({ people: 'ALL', start: '20:00', place: '火塘边', fixed: false })
   expect(habitsOf([], last, calendar)[0]?.days.slice(0, 2)).toEqual(['2027-01-12', '2027-02-12'])
 })
 
-test('months not listed yet ask what the latest listed one did', () => {
+test('future periods get the requirements of the latest known period', () => {
   const year = dutiesOfYear(duties, '2027', '532530')
   expect(year.filter(({ ruleId }) => ruleId === 'MEET-THEME').map(({ period }) => period)).toHaveLength(12)
   expect(year.filter(({ ruleId }) => ruleId === 'MEET-GENERAL').map(({ period, state }) => `${period} ${state}`)).toEqual([
@@ -88,7 +88,7 @@ test('months not listed yet ask what the latest listed one did', () => {
   expect(year.some(({ ruleId }) => ruleId === 'MEET-COMMITTEE')).toBe(false)
 })
 
-describe('the year 2027 of a branch with a fixed day', () => {
+describe('the 2027 plan of a branch with a fixed day', () => {
   const plan = proposeYear({
     year: '2027',
     today: '2026-11-25',
@@ -101,14 +101,14 @@ describe('the year 2027 of a branch with a fixed day', () => {
     marketWish: 'NONE',
   })
 
-  test('is twelve gatherings for everything the rules ask, and the lecture of March again', () => {
+  test('covers all duties with twelve gatherings and repeats the March lecture', () => {
     expect(plan.gatherings).toHaveLength(12)
     expect(plan.served).toBe(12 + 4 + 2 + 1)
     expect(plan.gatherings.find(({ day }) => day.startsWith('2027-03'))?.kinds).toContain('PARTY_LECTURE')
     expect(plan.gatherings.every(({ place, start }) => place === '村委会学习室' && start === '19:30')).toBe(true)
   })
 
-  test('keeps the fixed day except where a holiday is in its way', () => {
+  test('keeps the fixed day except on holidays', () => {
     expect(plan.gatherings.filter(({ day }) => !day.endsWith('-05')).map(({ day }) => day)).toEqual([
       '2027-02-04',
       '2027-04-06',

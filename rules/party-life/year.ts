@@ -1,4 +1,4 @@
-/** The year of a branch: series on its fixed days, what the rules will ask in months not yet listed, and what was usual last year. */
+/** Plans a branch's year from its recurring series, its projected duties and last year's habits. */
 import { type Arrangement, arrange, type Asked, type Habit } from './arrange.ts'
 import { sittingOf } from './arrangeClash.ts'
 import { type AskedDuty, dayIn, type KnownGathering, peopleAt, peopleOf, type Wish } from './arrangeNeeds.ts'
@@ -9,18 +9,18 @@ import { periodsBetween, pers } from '../periods.ts'
 import { isSettled } from './phases.ts'
 import { nationalDefault, rule, type LocalizedText, wording } from '../rule.ts'
 
-/** Which day of each month. */
+/** Selects one day in each month. */
 export type SeriesDay =
-  /** The last day where the month is shorter. */
+  /** A day of the month, clamped to the end of a shorter month. */
   | { by: 'DATE'; day: number }
-  /** The first … fourth, or with -1 the last. 1 Monday … 7 Sunday. */
+  /** `nth` is 1 to 4, or -1 for the last. `weekday` is 1 Monday … 7 Sunday. */
   | { by: 'WEEKDAY'; nth: number; weekday: number }
-  /** 农历初几: the first such day of the month. */
+  /** 农历初几: the first date in the month with this lunar day. */
   | { by: 'LUNAR'; day: number }
   /** The first, second … market day of the month. */
   | { by: 'MARKET'; nth: number }
 
-/** Gatherings that come again on a fixed day. */
+/** A gathering that recurs on a fixed day. */
 export interface Series {
   kinds: readonly GatheringKind[]
   groupId: string | null
@@ -36,7 +36,7 @@ export interface Series {
   until: string | null
 }
 
-/** Its days within this calendar, which holds whole months. */
+/** Lists a series' dates in `calendar`, which must contain complete months. */
 export function daysOfSeries(series: Series, calendar: readonly CalendarDay[]): string[] {
   const months = Map.groupBy(calendar, ({ day }) => day.slice(0, 7))
   return [...months].flatMap(([month, days]) => {
@@ -64,7 +64,7 @@ const weekdaysEn = ['Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Sat
 const tens = ['初', '十', '廿', '三']
 const digits = '十一二三四五六七八九'
 
-/** 每月第2个星期六. */
+/** Describes a recurrence: 每月第2个星期六. */
 export function seriesDayInWords(on: SeriesDay): LocalizedText {
   switch (on.by) {
     case 'DATE':
@@ -84,7 +84,7 @@ export function seriesDayInWords(on: SeriesDay): LocalizedText {
   }
 }
 
-/** The usual days, hour and place: what is fixed by series, otherwise what was seen in the gatherings held. */
+/** Returns each audience's usual days, time and place: from its series, or else inferred from past gatherings. */
 export function habitsOf(series: readonly Series[], held: readonly KnownGathering[], calendar: readonly CalendarDay[]): Habit[] {
   const fixed = series.map((each): Habit => ({
     people: peopleAt(each.kinds[0] ?? '', each.groupId),
@@ -102,7 +102,7 @@ export function habitsOf(series: readonly Series[], held: readonly KnownGatherin
     const start = mostFrequent(rows.map((row) => sittingOf(row).start)) ?? wording('PLAN-DAY', 'start', nationalDefault)
     const place = mostFrequent(rows.map((row) => row.place ?? '')) ?? ''
     const mode = mostFrequent(rows.map((row) => row.mode ?? 'ONSITE')) ?? 'ONSITE'
-    // Only the day of all is a habit worth keeping; the others rather join them.
+    // Infer usual days only for the whole branch. The committee and groups should meet on the same days.
     const days = people === 'ALL' ? monthsOf(calendar).map((month) => dateIn(month, date)) : []
     return [{ people, days, start, minutes: null, mode, place, fixed: false }]
   })
@@ -125,8 +125,8 @@ function mostFrequent<T extends string>(values: readonly T[]): T | undefined {
 }
 
 /**
- * The duties of a whole year: those already listed, and for periods not listed yet what the latest listed one asked, because the
- * circumstances of today (a committee, groups) are all that is known of them.
+ * Returns a whole year's duties. Periods without a calculated duty copy the latest one, which assumes that the committee and groups stay
+ * the same.
  */
 export function dutiesOfYear(duties: readonly AskedDuty[], year: string, at: string): AskedDuty[] {
   const byRule = Map.groupBy(
@@ -143,14 +143,14 @@ export function dutiesOfYear(duties: readonly AskedDuty[], year: string, at: str
       const known = listed.find(({ period }) => period === id)
       if (known !== undefined) return [known]
       if (latest.required === 0 || end < latest.periodEnd) return []
-      // What is laid down for then already, for as many (groups) as owe today.
+      // Apply that period's rule version to the current number of groups.
       const required = Math.ceil((latest.required * Number(asks(start)['min'])) / Number(asks(latest.periodStart)['min']))
       return [{ ...latest, period: id, periodStart: start, periodEnd: end, state: 'UPCOMING', required, done: 0 }]
     })
   })
 }
 
-/** What is held beyond the duties: every month of a series, and lectures in the months in which there was one a year before. */
+/** Lists the customary meetings: each month of a series, and a lecture in each month that had one the year before. */
 export function wishesOf(series: readonly Series[], held: readonly KnownGathering[], calendar: readonly CalendarDay[]): Wish[] {
   const inMonth = (month: string) => ({ from: `${month}-01`, until: endOfMonth(`${month}-01`) })
   const fixed = series.flatMap((each) =>
@@ -174,7 +174,10 @@ export interface AskedYear extends Omit<Asked, 'until' | 'habits' | 'wishes'> {
   series: readonly Series[]
 }
 
-/** The plan of a year, from the rules, the series and the year before: everything not yet planned. The calendar holds the whole year. */
+/**
+ * Proposes the gatherings still unplanned in a year, based on the rules, the series and the previous year. `calendar` must cover the whole
+ * year.
+ */
 export function proposeYear({ year, series, ...asked }: AskedYear): Arrangement {
   const before = asked.gatherings.filter(({ plannedStart }) => dayIn(plannedStart) < `${year}-01-01`)
   const calendar = asked.calendar.filter(({ day }) => day.startsWith(year))

@@ -17,7 +17,7 @@ import { handOutPassword } from './password.ts'
 const Wanted = z.object({
   organisation: z.string().min(2).max(80),
   short: z.string().min(2).max(40),
-  area: z.string().regex(/^\d{12}$/, '--area 是 12 位区划代码 / has twelve digits'),
+  area: z.string().regex(/^\d{12}$/, '--area 是 12 位区划代码 / must be a 12-digit area code'),
   name: z.string().min(2).max(40),
   phone: Phone,
 })
@@ -32,19 +32,25 @@ function read(): Wanted {
   throw new Error([...parsed.error.issues.map((issue) => `--${issue.path.join('.')}: ${issue.message}`), usage].join('\n'))
 }
 
-/** The organisation at the top, made when there is none yet. @throws Error when another one is at the top */
+/**
+ * Returns the id of the top organisation, and creates it if there is none.
+ * @throws Error if a different top organisation exists
+ */
 async function top(ctx: Context, services: Services, { organisation, short, area }: Wanted): Promise<string> {
   const there = await ctx.find(sql<{ id: string; nameFull: string }>`
     select id, name_full from organisations.organisation where parent_id is null`)
   if (there !== undefined) {
     if (there.nameFull === organisation) return there.id
-    throw new Error(`最上级党组织已是${there.nameFull} / another organisation is at the top already`)
+    throw new Error(`最上级党组织已是${there.nameFull} / a different top organisation already exists`)
   }
   const wanted = { nameFull: organisation, shortName: short, kind: 'LOCAL_COMMITTEE', sector: 'GOV', areaCode: area } as const
   return (await createTopOrganisation(ctx, services, wanted)).id
 }
 
-/** @returns how many security administrators there are now */
+/**
+ * Creates a security administrator at the top organisation.
+ * @returns the number of security administrators afterwards
+ */
 async function prepare(ctx: Context, services: Services, wanted: Wanted): Promise<number> {
   const nodeId = await top(ctx, services, wanted)
   const accountId = await services.identity.ensureAccount(ctx, {
@@ -66,7 +72,7 @@ async function prepare(ctx: Context, services: Services, wanted: Wanted): Promis
   const guards = await ctx.query(sql<{ accountId: string; role: string }>`
     select distinct account_id, role from platform.post
     where role in ('SECURITY_ADMIN', 'AUDITOR') and node_id = ${nodeId} and (until_day is null or until_day >= platform.today())`)
-  // Whoever runs the machine can do this at any time, so those who guard it hear of it.
+  // An operator can run this at any time, so notify the security administrators and auditors.
   await notify(
     ctx,
     guards.map((guard) => ({
@@ -93,14 +99,14 @@ try {
     try {
       const administrators = await transact(pool, (ctx) => prepare(ctx, app.services, wanted))
       console.log(
-        `${wanted.name}是${wanted.short}的安全管理员，登录后可授予其他岗位 / is its security administrator and grants the other posts`,
+        `${wanted.name}是${wanted.short}的安全管理员，登录后可授予其他岗位 / is now a security administrator and can sign in to grant other posts`,
       )
       if (config.zone === 'intranet') console.log(await handOutPassword(app, wanted.phone))
       else if (config.smsUrl === undefined)
         console.log(`未配置短信的，请生成登录密码 / without SMS, create a password: npm run password -- ${wanted.phone}`)
       if (administrators < 2) {
         console.log(
-          '支部以外的岗位须两个人办理：请用另一个人的 --name 和 --phone 再运行一次 / posts beyond a branch take two people: run this again with another --name and --phone',
+          '支部以外的岗位须两个人办理：请用另一个人的 --name 和 --phone 再运行一次 / posts above branch level need a second approver: run this again with another --name and --phone',
         )
       }
     } finally {

@@ -1,6 +1,6 @@
 /**
- * Keys are changed while the platform runs, and nobody notices. Seen to fail: with look-ups that ask only for the hash of the newest key (nobody
- * could sign in), and with a key dropped before its rows were sealed anew.
+ * Key rotation on a running platform must not affect users. Guards against lookups that use only the newest key's hash (which breaks
+ * sign-in), and against dropping a key before its rows are re-encrypted.
  */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -39,7 +39,7 @@ const tables = [...platformTables, ...modules.flatMap((module) => module.tables)
 const each = (keys: KeyFile, to: (held: Record<string, string>) => Record<string, string>): KeyFile =>
   Object.fromEntries(Object.entries(keys).map(([purpose, held]) => [purpose, to(held)])) as KeyFile
 
-/** Changes the key file and waits until the running house has read it. */
+/** Updates the key file and waits until the running app has reloaded it. */
 async function change(to: (keys: KeyFile) => KeyFile): Promise<void> {
   const path = keyFileOf(undefined, testApp.dataDir)
   const keys = to(readKeys(undefined, testApp.dataDir))
@@ -48,7 +48,7 @@ async function change(to: (keys: KeyFile) => KeyFile): Promise<void> {
   await expect.poll(() => testApp.app.services.secrets.certifiers.length).toBe(wanted)
 }
 
-/** What the running platform does by itself every few minutes. */
+/** Runs the re-encryption job, which the platform normally runs every few minutes. */
 async function renew(): Promise<void> {
   const job = testApp.app.jobs.find(({ name }) => name === 'platform.rekey')
   if (job === undefined) throw new Error('no such job')
@@ -58,7 +58,7 @@ async function renew(): Promise<void> {
 const changesOnRecord = async (): Promise<number> =>
   (await testApp.inside((ctx) => ctx.query(sql`select from platform.audit where operation = 'platform.keysChanged'`))).length
 
-test('each purpose gets a new key, everything is sealed anew, and the old ones are dropped', async () => {
+test('sign-in and lookups keep working while keys are added, data is re-encrypted and old keys are dropped', async () => {
   const [memberId = ''] = await testApp.addMembers('甲村党支部', 3)
   const organisationId = testApp.node('甲村党支部').id
   const params = { organisationId, memberId }
@@ -70,7 +70,7 @@ test('each purpose gets a new key, everything is sealed anew, and the old ones a
   await withApproval(await testApp.signIn('ORG_DEPARTMENT', '省委'), () => guard.call(grantPost, post))
   const roots = async () => (await openTrust(new Uint8Array((await testApp.stranger.ask(getPassTrust)).body as Buffer))).roots.length
 
-  /** What people do all day. */
+  /** Checks everyday operations that depend on the keys. */
   const works = async (when: string) => {
     await testApp.stranger.call(requestCode, { body: { phone } })
     const code = /\d{6}/.exec(testApp.messages.at(-1)?.text ?? '')?.[0] ?? ''
@@ -90,12 +90,12 @@ test('each purpose gets a new key, everything is sealed anew, and the old ones a
 
   await change((keys) => each(keys, (held) => ({ ...held, '2': newKey() })))
   await works('after the change')
-  expect(await roots(), 'verifiers hear of the new root beside the old').toBe(2)
+  expect(await roots(), 'verifiers get both the old and the new root').toBe(2)
   expect((await testApp.inside((ctx) => listRowsWithOldKeys(ctx, testApp.app.services.secrets, tables))).length).toBeGreaterThan(1)
 
   await renew()
   expect(await testApp.inside((ctx) => listRowsWithOldKeys(ctx, testApp.app.services.secrets, tables))).toEqual([])
-  await works('sealed anew')
+  await works('after re-encryption')
 
   await change((keys) => each(keys, ({ '2': second = '' }) => ({ '2': second })))
   await works('without the old keys')
@@ -103,7 +103,7 @@ test('each purpose gets a new key, everything is sealed anew, and the old ones a
   expect(await changesOnRecord(), 'a key added, and one taken away').toBe(2)
 })
 
-test('every sealed column is declared, so that none is forgotten at a change', async () => {
+test('every encrypted column is declared, so that key rotation covers it', async () => {
   const columns = await testApp.inside((ctx) =>
     ctx.query(sql<{ name: string }>`
       select table_schema || '.' || table_name || '.' || column_name as name from information_schema.columns

@@ -1,7 +1,7 @@
 /**
- * `npm run keys`: what each key is for and which numbers there are.
- *   -- change <purpose>         a new key is in use from now on; running processes read it within seconds, and what the old one sealed is sealed anew
- *   -- drop <purpose> <number>  takes a key away that nothing in the database needs any more; says first what ends with it
+ * `npm run keys`: lists each key purpose and its key numbers.
+ * - `-- change <purpose>` adds a key. Running processes use it within seconds and re-encrypt existing data.
+ * - `-- drop <purpose> <number>` removes a key that the database no longer needs, after a warning about what will stop working.
  */
 import { existsSync } from 'node:fs'
 import {
@@ -33,15 +33,15 @@ const named = findKeyFile(process.env) ?? (isNewProduction ? defaultKeyFile(data
 const path = keyFileOf(named, dataDir)
 const [command, purpose = '', number = '', sure] = process.argv.slice(2)
 
-/** What ends with an old key though no row in the database bears it. */
+/** Per purpose, what stops working when an old key is dropped, even if no database row uses the key. */
 const endsWith: Partial<Record<Purpose, string>> = {
-  find: '换钥前登录的人要重新登录，换钥前的日历订阅会停 / whoever signed in before the change signs in again, and calendar subscriptions from before end',
-  sign: '审计见证方若还不认得新密钥，见证就会停：先看审计页是否“见证方在线” / witnessing stops if the witness does not know the new key yet: see first that the audit page says it answers',
-  certifier: '旧根密钥认证过的活动证不再有效 / passes that the old root certified are good no more',
+  find: '换钥前登录的人要重新登录，换钥前的日历订阅会停 / sessions and calendar subscriptions created before the key change will stop working',
+  sign: '审计见证方若还不认得新密钥，见证就会停：先看审计页是否“见证方在线” / audit uploads will stop if the witness does not have the new key yet: first check on the audit page that it is online',
+  certifier: '旧根密钥认证过的活动证不再有效 / passes certified by the old root key will become invalid',
   certificate:
-    '旧密钥签的证照验不过了，持证人要重新下载或打印 / certificates that the old key signed verify no more; their holders fetch or print them again',
-  package: '还在路上、封给旧密钥的包裹打不开了 / packages on their way that were sealed to the old key cannot be opened',
-  receipt: '旧密钥签的回执不再认 / receipts that the old key signed are not believed any more',
+    '旧密钥签的证照验不过了，持证人要重新下载或打印 / certificates signed with the old key will fail verification; holders must download or print them again',
+  package: '还在路上、封给旧密钥的包裹打不开了 / undelivered packages encrypted with the old key will be unreadable',
+  receipt: '旧密钥签的回执不再认 / receipts signed with the old key will be rejected',
   push: '用旧密钥订阅的浏览器收不到推送 / browsers that subscribed with the old key get no more messages',
 }
 
@@ -60,14 +60,16 @@ function list(keys: KeyFile): void {
     console.log(`${name.padEnd(10)} ${numbersOf(keys[name as Purpose]).join(', ')}  ${what}`)
 }
 
-/** Refuses while something in the database bears the key. Other purposes leave nothing there; whoever drops their keys ends what they signed. */
+/**
+ * Throws if database rows still use an old key. Only `seal` and `find` keys are checked; dropping another key invalidates its signatures.
+ */
 async function refuseNeeded(keys: KeyFile): Promise<void> {
   if (purpose !== 'seal' && purpose !== 'find') return
   const config = readConfig(process.env)
   const place = await useDatabase(config)
   const pool = openPool(place.url, 'jobs', 1, 3_600_000)
   try {
-    // As the other zone it would overlook tables, and drop a key that they need.
+    // With the wrong zone, the check would miss tables that still need the key.
     await assertZone(place.url, config.zone)
     const { modules } = await loadZone(config.zone)
     const tables = [...platformTables, ...modules.flatMap((module) => module.tables)]
@@ -75,7 +77,7 @@ async function refuseNeeded(keys: KeyFile): Promise<void> {
     if (old.length === 0) return
     const where = old.map(({ column, rows }) => `${column}: ${rows}`).join(', ')
     throw new Error(
-      `还有内容用旧密钥，平台运行时会自动换完，请稍后再试 / still under an older key; the running platform renews them, try again later: ${where}`,
+      `还有内容用旧密钥，平台运行时会自动换完，请稍后再试 / some rows still use an old key; try again after the running platform has re-encrypted them: ${where}`,
     )
   } finally {
     await pool.end()
@@ -86,27 +88,25 @@ async function refuseNeeded(keys: KeyFile): Promise<void> {
 try {
   if (command !== 'drop' && !existsSync(path)) {
     createKeyFile(path)
-    console.log(`✓ 已生成新的密钥文件 ${path}，只能用于新安装 / created a new key file, which only suits a new installation`)
+    console.log(`✓ 已生成新的密钥文件 ${path}，只能用于新安装 / created a new key file, for a new installation only`)
   }
   if (command === 'change' && isPurpose(purpose)) {
     const keys = readKeys(named, dataDir)
     const next = Math.max(...numbersOf(keys[purpose])) + 1
-    if (next > 255) throw new Error('编号已用完：先删去旧密钥 / no number is left: drop old keys first')
+    if (next > 255) throw new Error('编号已用完：先删去旧密钥 / no key numbers left: drop old keys first')
     writeKeys(path, { ...keys, [purpose]: { ...keys[purpose], [next]: newKey() } })
     console.log(`✓ ${purpose}: 第 ${next} 号密钥已启用 / key ${next} is in use`)
   } else if (command === 'drop' && isPurpose(purpose)) {
     const keys = readKeys(named, dataDir)
     const { [number]: dropped, ...left } = keys[purpose]
     if (dropped === undefined || Object.keys(left).length === 0 || Number(number) === Math.max(...numbersOf(keys[purpose])))
-      throw new Error(
-        `只能删去已被替换的密钥 / only a key that another has replaced can be dropped: ${numbersOf(keys[purpose]).join(', ')}`,
-      )
+      throw new Error(`只能删去已被替换的密钥 / only an older key can be dropped; existing keys: ${numbersOf(keys[purpose]).join(', ')}`)
     await refuseNeeded(keys)
     const ends = endsWith[purpose]
     if (ends !== undefined && sure !== 'yes')
-      throw new Error(`${ends}\n仍要删除，请在命令末尾加 yes / to drop it all the same, add yes at the end`)
+      throw new Error(`${ends}\n仍要删除，请在命令末尾加 yes / to drop the key anyway, add yes to the command`)
     writeKeys(path, { ...keys, [purpose]: left })
-    console.log(`✓ ${purpose}: 第 ${number} 号密钥已删除 / key ${number} is dropped`)
+    console.log(`✓ ${purpose}: 第 ${number} 号密钥已删除 / key ${number} was dropped`)
   } else if (command === undefined) list(readKeys(named, dataDir))
   else throw new Error('npm run keys [-- change <purpose> | drop <purpose> <number> [yes]]')
 } catch (error) {

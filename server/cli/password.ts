@@ -8,12 +8,16 @@ import { hashPassword, type App, readConfig, sql, notifyAll, transact } from '#p
 import { openYigongli } from '../open.ts'
 import { useDatabase } from '../postgres.ts'
 
-/** Without those that are taken for one another on paper. */
+/** Leaves out characters that look alike on paper. */
 const letters = 'abcdefghjkmnpqrstuvwxyz23456789'
 
 const fourLetters = () => Array.from({ length: 4 }, () => letters[randomInt(letters.length)]).join('')
 
-/** Gives the account of this number another password and signs its devices out. @returns what to print @throws Error when there is no such account */
+/**
+ * Sets a random password for the account with this phone number and revokes its sessions.
+ * @returns the message to print
+ * @throws Error if the account does not exist
+ */
 export async function handOutPassword({ jobsPool, services }: App, phone: string): Promise<string> {
   const password = [fourLetters(), fourLetters(), fourLetters()].join('-')
   const hashed = await hashPassword('operator', password)
@@ -21,7 +25,7 @@ export async function handOutPassword({ jobsPool, services }: App, phone: string
     const { id } = (await services.identity.findAccount(ctx, phone)) ?? {}
     if (id === undefined)
       throw new Error(
-        '这个号码还没有账号：请先由安全管理员授予岗位 / this number has no account: a security administrator grants a post first',
+        '这个号码还没有账号：请先由安全管理员授予岗位 / this number has no account: ask a security administrator to grant a post first',
       )
     const { name } = await ctx.get(
       sql<{ name: string }>`update platform.account set password_hash = ${hashed} where id = ${id} returning name`,
@@ -43,7 +47,7 @@ export async function handOutPassword({ jobsPool, services }: App, phone: string
       href: '/me/password',
       once: `identity.password:${randomUUID()}`,
     })
-    return `${name}的登录密码，请当面交给本人，登录后更换 / hand it over in person, to be replaced on signing in: ${password}`
+    return `${name}的登录密码，请当面交给本人，登录后更换 / give the user this password in person, and ask them to change it after signing in: ${password}`
   })
 }
 

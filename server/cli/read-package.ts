@@ -1,4 +1,7 @@
-/** `npm run package:read FILE [FINGERPRINT]`: is a package genuine, and with the keys of either zone (KEY_FILE, DATA_DIR), what does it hold? */
+/**
+ * `npm run package:read FILE [FINGERPRINT]`: verifies an exchange package. With either zone's keys (KEY_FILE, DATA_DIR) it also prints the
+ * contents.
+ */
 import { existsSync, readFileSync, statSync } from 'node:fs'
 import { mostBytes } from '#contract/core/exchange'
 import { describeFile } from '#modules/core/exchange'

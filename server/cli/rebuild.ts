@@ -1,4 +1,4 @@
-/** `npm run rebuild -- <projection>`: empties a projection and fills it again; without a name, lists them with how far they are. */
+/** `npm run rebuild -- <projection>`: clears and rebuilds a projection. Without a name, lists the projections and their lag. */
 import { createHookRegistry, lag, openPool, readConfig, rebuild, withHooks } from '#platform'
 import { loadZone } from '../zoneModules.ts'
 import { useDatabase } from '../postgres.ts'
@@ -16,9 +16,9 @@ try {
   if (projection !== undefined) {
     const began = performance.now()
     await rebuild(pool, projection)
-    console.log(`✓ ${projection.name} 已重建 / is rebuilt (${((performance.now() - began) / 1000).toFixed(1)} s)`)
+    console.log(`✓ ${projection.name} 已重建 / rebuilt (${((performance.now() - began) / 1000).toFixed(1)} s)`)
   } else {
-    if (name !== undefined) console.log(`没有名为 ${name} 的投影 / there is no projection of that name`)
+    if (name !== undefined) console.log(`没有名为 ${name} 的投影 / unknown projection`)
     for (const known of projections) console.log(`  ${known.name}  落后 ${(await lag(pool, known.name)).toFixed(1)} 秒 / s behind`)
     process.exitCode = name === undefined ? 0 : 1
   }

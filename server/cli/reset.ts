@@ -1,4 +1,4 @@
-/** `npm run reset`: forgets the demo, with its database, so that the next start begins anew. `-- --zones`: the demo of both networks. */
+/** `npm run reset`: deletes the demo and its database; the next start recreates them. `-- --zones` resets the two-zone demo. */
 import { existsSync } from 'node:fs'
 import { dataDirOf } from '#platform'
 import { productionMarker } from './install.ts'
@@ -15,8 +15,8 @@ try {
     const removed = await removeDatabase(dataDir)
     console.log(
       removed
-        ? `已删除 ${dataDir}，下次 npm start 会重新建立演示数据 / removed; the next npm start makes the demo anew`
-        : `没有 ${dataDir}，无需删除 / nothing to forget`,
+        ? `已删除 ${dataDir}，下次 npm start 会重新建立演示数据 / removed; the next npm start recreates the demo`
+        : `没有 ${dataDir}，无需删除 / nothing to delete`,
     )
   }
   if (process.env['DATABASE_URL'] !== undefined) {

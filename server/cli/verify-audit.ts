@@ -1,32 +1,31 @@
 /**
- * `npm run audit:verify`: compares the audit with the journal of the witness, names every row that is not as it was written, and ends with 1 if there is any.
- * `-- --end "48213 9f2c…"` also checks that the journal still holds an end that was kept on paper or in a log.
+ * `npm run audit:verify`: compares the audit log with the external witness's journal, prints each mismatch, and exits with 1 if there is
+ * any.
+ * `-- --end "48213 9f2c…"` also checks that the journal still contains a checkpoint that was saved on paper or in a log.
  */
 import { parseArgs } from 'node:util'
 import { type AuditFinding, type KnownEnd, openPool, readConfig, verifyAudit, Witness } from '#platform'
 import { useDatabase } from '../postgres.ts'
 import { startWitness } from '../witness.ts'
 
-/** What each finding means, for the auditor. */
+/** The auditor's explanation for each kind of finding. */
 const meanings: Record<AuditFinding['what'], string> = {
   ROW_CHANGED: '记录内容被改动 / the row was changed',
   ROW_REMOVED: '记录被删除 / the row was removed',
-  ROW_CUT_OFF: '末尾的记录被截去（或数据库恢复到了更早的状态） / cut off at the end, or an older state was restored',
-  ROW_INSERTED: '事后插入的记录 / the row was put in afterwards',
+  ROW_CUT_OFF: '末尾的记录被截去（或数据库恢复到了更早的状态） / the last rows are missing, or an older backup was restored',
+  ROW_INSERTED: '事后插入的记录 / the row was inserted later',
   JOURNAL_CHANGED: '见证簿本身被改动 / the journal itself was changed',
-  JOURNAL_REPLACED:
-    '见证簿被截短或替换：签过名的末端已不在其中 / the journal was shortened or replaced: an end that was signed is no longer in it',
-  NOT_WITNESSED: '早已写下却未交见证 / written long ago and not handed to the witness',
+  JOURNAL_REPLACED: '见证簿被截短或替换：签过名的末端已不在其中 / the journal was shortened or replaced: a signed checkpoint is missing',
+  NOT_WITNESSED: '早已写下却未交见证 / old rows were never sent to the witness',
   TABLE_CHANGED:
-    '数据库里有平台没有设置的东西，可能隐藏或漏写审计记录 / the database holds something that can hide audit rows or keep them from being written',
+    '数据库里有平台没有设置的东西，可能隐藏或漏写审计记录 / an unexpected database object or setting could hide or suppress audit rows',
 }
 
 function knownEnds(): KnownEnd[] {
   const { values } = parseArgs({ options: { end: { type: 'string', multiple: true } } })
   return (values.end ?? []).map((text) => {
     const [, number, hash] = /^(\d+)[\s:]+([0-9a-f]{64})$/i.exec(text.trim()) ?? []
-    if (number === undefined || hash === undefined)
-      throw new Error('请这样写 / write it like this: --end "48213 9f2c…（64 位 / 64 digits）"')
+    if (number === undefined || hash === undefined) throw new Error('请这样写 / expected format: --end "48213 9f2c…（64 位 / 64 digits）"')
     return { number: Number(number), hash }
   })
 }
@@ -45,13 +44,14 @@ try {
     for (const each of strange) console.log(`    ${each}`)
     for (const { id, at } of rows) console.log(`    ${id}  ${at}`)
   }
-  if (explained > 0) console.log(`  另有 ${explained} 条不符已由见证方说明 / ${explained} more are explained by whoever keeps the witness`)
-  if (waiting > 0) console.log(`  ${waiting} 条刚写下，尚未交见证 / ${waiting} were written just now and are not witnessed yet`)
+  if (explained > 0)
+    console.log(`  另有 ${explained} 条不符已由见证方说明 / ${explained} more mismatches were explained by the witness operator`)
+  if (waiting > 0) console.log(`  ${waiting} 条刚写下，尚未交见证 / ${waiting} recent rows have not been sent to the witness yet`)
   console.log(`  见证簿末端 / end of the journal: ${end.number} ${end.hash}`)
   console.log(
     findings.length === 0
-      ? `✓ 审计记录完整，共核对 ${checked} 条 / the audit is as it was written, ${checked} rows checked`
-      : `✗ ${findings.length} 处不符，共核对 ${checked} 条 / ${findings.length} places are not, ${checked} rows checked`,
+      ? `✓ 审计记录完整，共核对 ${checked} 条 / the audit log is intact, ${checked} rows checked`
+      : `✗ ${findings.length} 处不符，共核对 ${checked} 条 / ${findings.length} mismatches, ${checked} rows checked`,
   )
   process.exitCode = findings.length === 0 ? 0 : 1
 } catch (error) {

@@ -52,7 +52,8 @@ describe('operator endpoints', () => {
     await testApp.stranger.call(requestCode, { body: { phone: '19912345678' } })
     const metrics = (authorization?: string) =>
       testApp.app.http.inject({ url: '/metrics', headers: authorization === undefined ? {} : { authorization } })
-    for (const word of [undefined, '', 'Bearer', 'Bearer x']) expect((await metrics(word)).statusCode, 'closed to whoever asks').toBe(404)
+    for (const word of [undefined, '', 'Bearer', 'Bearer x'])
+      expect((await metrics(word)).statusCode, 'hidden without the right token').toBe(404)
     const { body, headers } = await metrics('Bearer the operator of this test')
     for (const { name } of testApp.app.projections) expect(body).toContain(`yigongli_projection_lag_seconds{projection="${name}"} 0`)
     expect(headers['content-type']).toMatch(/^text\/plain/)

@@ -1,4 +1,6 @@
-/** One process owns a data folder at a time. The mark names it by its process id and start, so that a reused id is not mistaken for it. */
+/**
+ * A lock file that gives one process at a time the data folder. It stores the process id and start time, so that a reused id is detected.
+ */
 import { readFileSync } from 'node:fs'
 import { readFile, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -8,7 +10,7 @@ const Owner = z.object({ pid: z.number().int(), started: z.string() })
 
 const fileOf = (dataDir: string) => join(dataDir, 'owner.json')
 
-/** The process that owns the folder now, undefined when nobody does or the owner is gone. */
+/** Returns the id of the process that owns the folder, or undefined if there is none or it has exited. */
 export async function ownerOf(dataDir: string): Promise<number | undefined> {
   const text = await readFile(fileOf(dataDir), 'utf8').catch(() => '')
   const owner = Owner.safeParse(parsed(text)).data
@@ -16,7 +18,10 @@ export async function ownerOf(dataDir: string): Promise<number | undefined> {
   return owner.pid
 }
 
-/** Takes the folder for this process. @throws Error naming the process that has it and what to do */
+/**
+ * Locks the folder for this process.
+ * @throws Error with the owner's process id and the remedy
+ */
 export async function takeOwnership(dataDir: string): Promise<void> {
   const mark = JSON.stringify({ pid: process.pid, started: startOf(process.pid) })
   for (let attempt = 0; attempt < 2; attempt += 1) {
@@ -33,12 +38,12 @@ export async function takeOwnership(dataDir: string): Promise<void> {
   throw occupied(dataDir, (await ownerOf(dataDir)) ?? 0)
 }
 
-/** Gives the folder back. */
+/** Unlocks the folder. */
 export async function releaseOwnership(dataDir: string): Promise<void> {
   await rm(fileOf(dataDir), { force: true })
 }
 
-/** Is there a process with this id? */
+/** Checks whether a process with this id exists. */
 export function isAlive(pid: number): boolean {
   try {
     process.kill(pid, 0)
@@ -56,7 +61,7 @@ export function occupied(dataDir: string, pid: number): Error {
   )
 }
 
-/** When the process started, in ticks since boot with the boot's id where the system tells it, otherwise empty. */
+/** Returns the boot id and the process's start time in ticks since boot. Empty on systems without /proc. */
 function startOf(pid: number): string {
   try {
     const stat = readFileSync(`/proc/${pid}/stat`, 'utf8')

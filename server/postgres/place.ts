@@ -1,7 +1,6 @@
 /**
- * Where the embedded PostgreSQL lives and under which account it runs.
- * PostgreSQL refuses to run as root, so root hands it to an account without rights; what that account cannot reach
- * (a clone under /root) is put beside it under /var/lib.
+ * Locates PostgreSQL's binaries and files, and selects the OS account that runs it. PostgreSQL cannot run as root, so root uses an
+ * unprivileged account. Files that this account cannot reach (such as a clone under /root) go under /var/lib instead.
  */
 import { createHash } from 'node:crypto'
 import { existsSync, realpathSync, statSync } from 'node:fs'
@@ -11,7 +10,7 @@ import { createRequire } from 'node:module'
 import { delimiter, dirname, isAbsolute, join } from 'node:path'
 
 const shared = '/var/lib/yigongli'
-/** Of the files, as written to PG_VERSION: those of one major version are read by any build of it. */
+/** The major version, as in PG_VERSION. Any build of this version can read the files. */
 export const major = '18'
 
 /** The account PostgreSQL runs under; undefined means our own. */
@@ -20,20 +19,23 @@ export interface Account {
   gid: number
 }
 
-/** The folder of programs of PostgreSQL for this machine. */
+/** Paths of the PostgreSQL binaries. */
 export interface Programs {
   initdb: string
   postgres: string
   pgCtl: string
 }
 
-/** What PostgreSQL needs of the environment; PGDATA, PGPORT and the like must not reach it. */
+/** Returns a minimal environment, so that variables such as PGDATA and PGPORT do not affect PostgreSQL. */
 export function bareEnvironment(): NodeJS.ProcessEnv {
   const kept = ['PATH', 'TMPDIR', 'TEMP', 'SystemRoot'].filter((name) => process.env[name] !== undefined)
   return { ...Object.fromEntries(kept.map((name) => [name, process.env[name]])), LC_ALL: 'C' }
 }
 
-/** An existing account without rights when we are root, otherwise undefined. @throws Error when there is none */
+/**
+ * Returns an unprivileged OS account when running as root, otherwise undefined.
+ * @throws Error if there is no such account
+ */
 export function unprivileged(): Account | undefined {
   if (process.getuid?.() !== 0) return undefined
   for (const name of ['postgres', 'nobody']) {
@@ -41,7 +43,7 @@ export function unprivileged(): Account | undefined {
     if (uid !== undefined && gid !== undefined && uid !== 0) return { uid, gid }
   }
   throw new Error(
-    'PostgreSQL 不能以 root 运行，且找不到 postgres 或 nobody 用户，请用普通用户启动 / PostgreSQL refuses root and there is no user postgres or nobody; start as an ordinary user',
+    'PostgreSQL 不能以 root 运行，且找不到 postgres 或 nobody 用户，请用普通用户启动 / PostgreSQL cannot run as root and there is no user postgres or nobody; start as an ordinary user',
   )
 }
 
@@ -53,7 +55,7 @@ function idOf(flag: string, name: string): number | undefined {
   }
 }
 
-/** May anyone walk down to this path? Parts that do not exist yet will be made by us and are left out. */
+/** Checks whether all users may traverse this path. Ignores folders that do not exist yet, because we will create them. */
 function isOpen(path: string): boolean {
   for (let at = path; ; at = dirname(at)) {
     if (existsSync(at) && statSync(at).isDirectory() && (statSync(at).mode & 0o001) === 0) return false
@@ -61,19 +63,22 @@ function isOpen(path: string): boolean {
   }
 }
 
-/** The folder for the database files of an existing `dataDir`: inside it, unless `account` cannot get there. */
+/** Returns the folder for the database files: inside the existing `dataDir`, unless `account` cannot reach it. */
 export function databaseFolder(dataDir: string, account: Account | undefined): string {
   return account === undefined || isOpen(dataDir) ? join(dataDir, 'postgres') : join(shared, digest(realpathSync(dataDir)))
 }
 
-/** Makes the folder so that `account` owns it. */
+/** Creates the folder, owned by `account`. */
 export async function makeDatabaseFolder(folder: string, account: Account | undefined): Promise<void> {
   await mkdir(dirname(folder), { recursive: true, mode: 0o755 })
   await mkdir(folder, { recursive: true, mode: 0o700 })
   if (account !== undefined) await chown(folder, account.uid, account.gid)
 }
 
-/** The programs that are installed, otherwise those among the packages; `account` can run them. @throws Error when there are neither */
+/**
+ * Finds binaries that `account` can run: installed ones first, then bundled ones.
+ * @throws Error if there are none
+ */
 export async function findPrograms(account: Account | undefined): Promise<Programs> {
   const folders = [...(process.env['PATH'] ?? '').split(delimiter).filter(isAbsolute), `/usr/lib/postgresql/${major}/bin`]
   return folders.map(programsIn).find((programs) => areFit(programs, account)) ?? programsIn(await packedFolder(account))

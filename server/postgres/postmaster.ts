@@ -1,4 +1,4 @@
-/** The running server process: started apart from our terminal, watched, stopped, and found again after a crash of ours. */
+/** Manages the PostgreSQL server process: starts it detached, stops it, and cleans up after a crash of the app. */
 import { execFileSync, spawn, type ChildProcess } from 'node:child_process'
 import { closeSync, existsSync, openSync, readFileSync } from 'node:fs'
 import { readFile, rm } from 'node:fs/promises'
@@ -17,14 +17,14 @@ async function pidLines(cluster: string): Promise<string[]> {
   return (await readFile(join(cluster, 'postmaster.pid'), 'utf8').catch(() => '')).split('\n').map((line) => line.trim())
 }
 
-/** A postmaster and how to end it. */
+/** A handle to a running server. */
 export interface Postmaster {
   stop(): Promise<void>
 }
 
 /**
- * Starts the server and waits until it takes connections.
- * @throws Error with the end of the server's log when it stops or takes more than two minutes
+ * Starts the server and waits until it accepts connections.
+ * @throws Error with the end of the log if the server exits or takes over two minutes
  */
 export async function startPostmaster(options: {
   programs: Programs
@@ -73,7 +73,7 @@ export async function startPostmaster(options: {
   return { stop }
 }
 
-/** Tries again while processes of a server that was killed still work on the files; they end by themselves after their statement. */
+/** Retries while backends of a killed server still use the files. They exit after their current statement. */
 export async function onceFilesAreFree<T>(start: () => Promise<T>): Promise<T> {
   const deadline = Date.now() + orphansMs
   for (;;) {
@@ -87,8 +87,8 @@ export async function onceFilesAreFree<T>(start: () => Promise<T>): Promise<T> {
 }
 
 /**
- * A shell that waits for the end of our process, however it ends (its end closes the pipe), and then stops PostgreSQL.
- * Windows has no such shell: there the next start stops what was left.
+ * Starts a shell that stops PostgreSQL when this process exits for any reason, which closes the shell's stdin. Windows has no such shell,
+ * so there the next start stops the leftover server.
  */
 function watch(pid: number): ChildProcess | undefined {
   if (process.platform === 'win32') return undefined
@@ -105,8 +105,8 @@ function watch(pid: number): ChildProcess | undefined {
 }
 
 /**
- * Stops a server that an earlier process of ours left behind. The mark of one that was killed stays: by it PostgreSQL finds out whether
- * processes of the killed server still work on the files, and refuses until they have ended.
+ * Stops a server left over from an earlier run. Keeps a killed server's pid file, which PostgreSQL needs to detect surviving backends and
+ * refuse to start until they exit.
  */
 export async function stopLeftover(cluster: string, programs: Programs, account: Account | undefined): Promise<void> {
   const pid = Number((await pidLines(cluster))[0])
@@ -116,7 +116,7 @@ export async function stopLeftover(cluster: string, programs: Programs, account:
   }
   if (!isAlive(pid)) return
   if (isPostgres(pid)) return stopGently(pid, cluster, programs, account)
-  // What has this id now is something else (the machine was restarted): PostgreSQL would refuse because of it.
+  // An unrelated process has this id, for example after a reboot. The stale file would stop PostgreSQL from starting.
   await rm(join(cluster, 'postmaster.pid'), { force: true })
 }
 
@@ -131,7 +131,7 @@ async function stopGently(pid: number, cluster: string, programs: Programs, acco
   signal(pid, 'SIGQUIT')
   if (await isGoneWithin(pid, fastStopMs)) return
   throw new Error(
-    `PostgreSQL（进程 ${pid}）没有停下，请手动结束它后重试 / PostgreSQL (process ${pid}) does not stop; end it by hand and try again`,
+    `PostgreSQL（进程 ${pid}）没有停下，请手动结束它后重试 / PostgreSQL (process ${pid}) did not stop; kill it manually and try again`,
   )
 }
 

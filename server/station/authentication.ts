@@ -1,6 +1,6 @@
 /**
- * Who may use the node. It knows no accounts: while the line is up it asks the platform at every request whether this session may see this office's queue, and
- * while it is down the last answer holds, as long as a counter may be away (rule COUNTER-AWAY).
+ * Authenticates clerks on the station node, which has no accounts of its own. While online, it asks the platform on every request whether
+ * the session may see the office's queue. While offline, the last result is valid for the period of rule COUNTER-AWAY.
  */
 import { createHash } from 'node:crypto'
 import type { Http2ServerRequest } from 'node:http2'
@@ -13,7 +13,7 @@ import { addDays, dayOf, nationalDefault } from '#rules'
 import type { Disk } from './disk.ts'
 import type { Answer, Line, Session } from './upstream.ts'
 
-/** A clerk who was let in before waits no longer for the platform; their page gives up on the node after five seconds. */
+/** The platform timeout for a clerk who was admitted before. Their page gives up on the node after five seconds. */
 const patienceMilliseconds = 2500
 
 export function sessionOf({ headers }: Http2ServerRequest): Session {
@@ -25,13 +25,16 @@ export function sessionOf({ headers }: Http2ServerRequest): Session {
 const hashOf = (...parts: (string | undefined)[]) => createHash('sha256').update(JSON.stringify(parts)).digest('base64url')
 export const nameOf = (session: Session) => hashOf(session['cookie'])
 
-/** `theirs`: the platform's copy of the queue, if it has just been asked. `owner`: hash of the account. `refusal` undefined: nobody can say who this is. */
+/**
+ * `theirs` is the platform's copy of the queue, if just fetched. `owner` is the account hash. An undefined `refusal` means that the user
+ * cannot be identified offline.
+ */
 type Verdict = { queue: Queue; theirs: Queue | undefined; owner: string } | { refusal: Answer | undefined }
 
 export class Desks {
   readonly #disk: Disk
   readonly #line: Line
-  /** Sessions that were let in since the start, in memory alone: parcels are carried in them. */
+  /** Sessions admitted since startup, kept only in memory. The relay uses them to deliver parcels. */
   readonly #sessions = new Map<string, { session: Session; owner: string }>()
 
   constructor(disk: Disk, line: Line) {
@@ -57,7 +60,7 @@ export class Desks {
     return dayOf(new Date(Date.now() + this.#disk.state.offsetMs))
   }
 
-  /** Today's queue of an office whose clerks use this node. */
+  /** Returns today's queue of an office whose clerks use this node. */
   findQueue(officeId: string): Queue | undefined {
     const { queues } = this.#disk.state
     const kept = Object.hasOwn(queues, officeId) ? queues[officeId] : undefined
@@ -68,7 +71,7 @@ export class Desks {
     this.#disk.keep({ queues: { ...this.#disk.state.queues, [officeId]: { today, mostAhead, days } } })
   }
 
-  /** It has ended, or is about to. */
+  /** Removes a session that has ended or is signing out. */
   forget(session: Session): void {
     this.#sessions.delete(nameOf(session))
     this.#keepOnly((name) => !name.startsWith(nameOf(session)))
@@ -109,7 +112,7 @@ export class Desks {
     return answer?.status === 200 ? hashOf((answer.body as ReturnsOf<typeof me>).accountId) : undefined
   }
 
-  /** The clock of an old computer may be days off. A minute is not worth a write. */
+  /** Saves the offset from the platform's clock, because an old computer can be days off. Changes under a minute are not written. */
   #setClock(): void {
     const offsetMs = this.platformMs - Date.now()
     if (Math.abs(offsetMs - this.#disk.state.offsetMs) > 60_000) this.#disk.keep({ offsetMs })

@@ -1,6 +1,6 @@
 /**
- * The node's certificate. A browser keeps pages and keys only over HTTPS, and no authority certifies an address inside a station, so the node signs its own
- * (RFC 5280). It is no authority: a computer that trusts it trusts this one address and nothing else.
+ * The station node's self-signed certificate (RFC 5280). Browsers need HTTPS to store pages and keys offline, and no CA certifies a LAN
+ * address. It is not a CA certificate, so trusting it trusts only this one address.
  */
 import { generateKeyPairSync, randomBytes, sign, X509Certificate } from 'node:crypto'
 import { existsSync, readFileSync } from 'node:fs'
@@ -10,7 +10,7 @@ import { writeWhole } from './disk.ts'
 
 const yearMilliseconds = 365 * 86_400_000
 
-/** One value in DER: tag, length, content of less than 64 KiB. */
+/** Encodes one DER value: tag, length and content. The content must be under 64 KiB. */
 function der(tag: number, ...parts: Buffer[]): Buffer {
   const content = Buffer.concat(parts)
   const { length } = content
@@ -30,7 +30,7 @@ function inYears(years: number): Buffer {
   return digits < '2050' ? der(0x17, Buffer.from(`${digits.slice(2)}Z`)) : der(0x18, Buffer.from(`${digits}Z`))
 }
 
-/** Good for ten years, and since a year, for computers whose clock is behind. */
+/** Creates a certificate valid for ten years. It is backdated by a year for computers whose clock is behind. */
 function make(hostname: string): { cert: string; key: string } {
   const { publicKey, privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' })
   const ecdsaWithSha256 = sequence(oid('2a8648ce3d040302'))
@@ -53,7 +53,10 @@ function make(hostname: string): { cert: string; key: string } {
   return { cert: new X509Certificate(signed).toString(), key: privateKey.export({ type: 'pkcs8', format: 'pem' }).toString() }
 }
 
-/** `station.crt` and `station.key` in the folder, made when they are missing. @throws Error when it is for another address or has run out */
+/**
+ * Loads `station.crt` and `station.key` from the folder, and creates them if missing.
+ * @throws Error if the certificate is for another address or has expired
+ */
 export function certificateIn(folder: string, hostname: string): { cert: string; key: string; file: string } {
   const [file, keyFile] = [join(folder, 'station.crt'), join(folder, 'station.key')]
   if (!existsSync(file)) {
@@ -66,7 +69,7 @@ export function certificateIn(folder: string, hostname: string): { cert: string;
   if ((isIPv4(hostname) ? read.checkIP(hostname) : read.checkHost(hostname)) === undefined || Date.parse(read.validTo) < Date.now())
     throw new Error(
       `${file} 不是给 ${hostname} 的，或已过期。请改回 PUBLIC_URL；或删除这个文件，再把新生成的装到每台电脑上。\n` +
-        `${file} is not for ${hostname}, or has run out. Put PUBLIC_URL back; or delete that file and install the new one on every computer.`,
+        `${file} is not for ${hostname}, or has expired. Restore PUBLIC_URL, or delete that file and install the new one on every computer.`,
     )
   return { cert, key: readFileSync(keyFile, 'utf8'), file }
 }

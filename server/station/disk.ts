@@ -1,6 +1,6 @@
 /**
- * All that a node keeps. Whoever takes the disk away reads ids and ticket numbers: parcels are sealed to the platform, notes to the clerks, and of a session
- * or an account there is only a hash. Writing is synchronous, so that changes never overtake each other.
+ * The station node's storage. A stolen disk reveals only ids and ticket numbers: parcels are encrypted for the platform, notes for the
+ * clerks, and sessions and accounts are hashed. Writes are synchronous, so they cannot be reordered.
  */
 import {
   closeSync,
@@ -21,34 +21,34 @@ import type { Kept } from '#contract/public-services/queue'
 
 export interface Held extends z.output<typeof Parcel> {
   officeId: string
-  /** Hash of the account that gave it. */
+  /** Hash of the account that submitted it. */
   owner: string
-  /** When it was given, by the platform's clock as far as the node knew it; in milliseconds since 1970. */
+  /** When it was received, in epoch milliseconds of estimated platform time. */
   cameAt: number
-  /** Null: it is a file. */
+  /** Null if the parcel is a file. */
   packageId: string | null
-  /** Of its content, while that is kept. */
+  /** Size of the content while it is stored. */
   bytes: number
-  /** Since when it stands so, in milliseconds since 1970. */
+  /** When its status last changed, in epoch milliseconds. */
   since: number
-  /** When the platform last answered to it; 0: not yet. */
+  /** When the platform last responded to a delivery; 0 if never. */
   triedAt: number
-  /** Hash of the session in which it was carried then. */
+  /** Hash of the session used for that delivery. */
   triedIn?: string
 }
 
 export interface State {
-  /** By the hash of session, device, post and office: the day on which the platform last let them in, and the hash of their account. */
+  /** The day of the last successful platform check and the account hash, keyed by the hash of session, device, post and office. */
   admitted: Record<string, { day: string; owner: string }>
   /** By office. */
   queues: Record<string, Kept>
-  /** In the order in which they came. */
+  /** In order of arrival. */
   parcels: Held[]
   /** Milliseconds by which the platform's clock is ahead of this computer's. */
   offsetMs: number
 }
 
-/** Writes beside, flushes, renames, and flushes the folder: after a power cut a file is there whole or as it was. */
+/** Writes atomically (temporary file, fsync, rename, folder fsync), so that a power cut leaves either the old or the new file. */
 export function writeWhole(path: string, content: string): void {
   writeFileSync(`${path}.part`, content, { flush: true, mode: 0o600 })
   renameSync(`${path}.part`, path)
@@ -64,7 +64,7 @@ export class Disk {
   readonly #sealed: string
   #state: State = { admitted: {}, queues: {}, parcels: [], offsetMs: 0 }
 
-  /** @throws Error when what is there cannot be read */
+  /** @throws Error if the state file is unreadable */
   constructor(folder: string) {
     this.#file = join(folder, 'state.json')
     this.#sealed = join(folder, 'sealed')
@@ -74,7 +74,7 @@ export class Disk {
     } catch (cause) {
       throw new Error(
         `${this.#file} 读不了。请把它移走再启动：各台电脑会把没送出的件重新交来。\n` +
-          `${this.#file} cannot be read. Move it away and start again: each computer hands over anew what it has not sent.`,
+          `${this.#file} cannot be read. Move it away and start again: each computer will resubmit its unsent items.`,
         { cause },
       )
     }
@@ -84,7 +84,10 @@ export class Disk {
     return this.#state
   }
 
-  /** On the disk first, then in memory. @throws Error when the disk is full */
+  /**
+   * Saves a change to disk, and then to memory.
+   * @throws Error if the disk is full
+   */
   keep(change: Partial<State>): void {
     const state = { ...this.#state, ...change }
     const text = JSON.stringify(state)
@@ -98,13 +101,13 @@ export class Disk {
     this.keep({ parcels: [...this.#state.parcels, parcel] })
   }
 
-  /** Undefined: the file is gone. */
+  /** Returns a parcel's encrypted content, or undefined if its file is missing. */
   findSealed(id: string): string | undefined {
     const path = join(this.#sealed, id)
     return existsSync(path) ? readFileSync(path, 'utf8') : undefined
   }
 
-  /** Deletes the content of every parcel that has arrived or is gone. */
+  /** Deletes the content of delivered and removed parcels. */
   sweep(): void {
     const kept = new Set(this.#state.parcels.flatMap(({ id, stands }) => (stands === 'arrived' ? [] : id)))
     for (const name of readdirSync(this.#sealed)) if (!kept.has(name)) rmSync(join(this.#sealed, name))

@@ -21,7 +21,7 @@ async function run(): Promise<never> {
   const desks = new Desks(disk, line)
   const { cert, key, file } = certificateIn(folder, own.hostname)
   const port = Number(own.port || 443)
-  // Over HTTP/1 a browser has six connections, and six calls that hang on a dead line would keep it from the queue.
+  // Use HTTP/2. With HTTP/1 a browser has six connections, and six requests stuck on a dead upstream would block access to the queue.
   const server = createSecureServer({ cert, key, allowHTTP1: true }, serving(settings, disk, line, desks))
   await once(server.listen(port, host), 'listening').catch((error: Error) => {
     throw new Error(

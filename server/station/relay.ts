@@ -1,6 +1,6 @@
 /**
- * The node carries parcels as a phone carries packages for others (docs/adr/0014): in the session of their clerk, else of any, while the platform does what they hold in
- * the name of their author. Whatever is cut off is sent again, and the platform's receipts make that harmless.
+ * Relays parcels to the platform, as a phone relays packages for other users (docs/adr/0014). It uses the author's session, or else any
+ * clerk's; the platform always runs the content as its author. Interrupted deliveries are repeated, and receipts make that safe.
  */
 import type { ReturnsOf } from '#contract/operation'
 import { getPackageKeys, putPackage, putPackedFile } from '#contract/portal/packages'
@@ -9,12 +9,20 @@ import type { Disk, Held } from './disk.ts'
 import type { Answer, Line } from './upstream.ts'
 
 const month = 30 * 86_400_000
-/** What has arrived is remembered so that its own computer does not hand it over again; what was refused is kept unless somebody puts it away. */
+/**
+ * Retention by status. A delivered parcel stays listed so that its computer does not resubmit it. A clerk may delete a rejected one
+ * earlier.
+ */
 const keptMilliseconds = { waiting: Infinity, paused: Infinity, arrived: 86_400_000, refused: month }
-/** The reason of a refusal may pass: a quota is raised, the platform is brought up to date, the author's own computer sends the file. */
+/**
+ * Rejected parcels are retried, because the cause may go away: a raised quota, a platform upgrade, or a file uploaded by the author's
+ * computer.
+ */
 const againMilliseconds = 3_600_000
 
-/** Of one clerk, in the order in which they came: what waits or has not been tried in her present session, then what is due for another try. */
+/**
+ * Picks a clerk's next parcel in order of arrival: first one that is waiting or untried in their current session, then one due for retry.
+ */
 function nextOf(disk: Disk, desks: Desks, owner: string): Held | undefined {
   const own = desks.findSession(owner)
   const name = own && nameOf(own)
@@ -25,19 +33,19 @@ function nextOf(disk: Disk, desks: Desks, owner: string): Held | undefined {
   )
 }
 
-/** What was signed in a session that has ended is taken in a new one of its author: it waits a month for that. */
+/** Maps the response to a status. A parcel from an ended session is paused for up to a month, until its author signs in again. */
 function standsAfter({ status, body }: Answer, mayComeBack: boolean): Held['stands'] {
   const { refused = 0, code } = body as Partial<ReturnsOf<typeof putPackage>> & { code?: string }
   if (status === 200 && refused === 0) return 'arrived'
   return code === 'PACKAGE_SESSION_ENDED' && mayComeBack ? 'paused' : 'refused'
 }
 
-/** Carries the next parcel of one clerk. @returns false when there is none, or it cannot be delivered now */
+/** Delivers a clerk's next parcel. @returns false if there is none, or it cannot be delivered now */
 async function carryNext(disk: Disk, line: Line, desks: Desks, owner: string): Promise<boolean> {
   const [parcel, own] = [nextOf(disk, desks, owner), desks.findSession(owner)]
   const session = own ?? desks.carrier
   if (parcel === undefined || session === undefined || !line.isUp) return false
-  // A node that is older than `cameAt` has only `since`.
+  // Parcels stored by older versions have no `cameAt`.
   const { id, packageId, since: before, cameAt = before } = parcel as Omit<Held, 'cameAt'> & Partial<Held>
   const [sealed, query] = [disk.findSealed(id) ?? '', { keptAt: new Date(cameAt).toISOString() }]
   const answer = await (packageId === null
@@ -56,9 +64,9 @@ async function carryNext(disk: Disk, line: Line, desks: Desks, owner: string): P
   return true
 }
 
-/** One round: a parcel of each clerk in turn. One that cannot be delivered now holds up those of its own clerk, since a step must not overtake its case. */
+/** Delivers parcels round-robin by clerk. A stuck parcel blocks that clerk's later ones, because a step must not arrive before its case. */
 export async function carry(disk: Disk, line: Line, desks: Desks): Promise<void> {
-  // Any answer, a refusal too, says that the line is back.
+  // Any response, even a rejection, shows that the connection is back.
   if (!line.isUp) await line.ask(getPackageKeys, {}, { params: {}, patience: 8000 })
   for (let goesOn = true; goesOn;) {
     goesOn = false

@@ -1,4 +1,4 @@
-/** What a node does with a request: the queue and the parcels of its own offices it answers itself, everything else it passes on. */
+/** The station node's request handler. It serves its own offices' queues and parcels locally, and proxies everything else. */
 import type { Http2ServerRequest, Http2ServerResponse } from 'node:http2'
 import { buffer } from 'node:stream/consumers'
 import { isDeepStrictEqual } from 'node:util'
@@ -12,10 +12,15 @@ import type { Disk, Held } from './disk.ts'
 import type { Line } from './upstream.ts'
 import type { Settings } from './settings.ts'
 
-/** What is kept at once: weeks of a busy station with its scans. Notes are written anew with every ticket, so they have a bound of their own. */
+/**
+ * Storage limits, enough for weeks of a busy station with scans. Notes have their own limit, because they are rewritten with every ticket.
+ */
 const most = { parcels: 10_000, bytes: 4 * 1024 ** 3, noteBytes: 2 * 1024 ** 2 }
 
-/** A clerk's own parcels count twice: so nobody takes more than half of the room that the others have left. */
+/**
+ * Checks the storage limits. The clerk's own parcels count double, so that one clerk can use at most half of the space that the others
+ * leave.
+ */
 function fits(parcels: readonly Held[], given: Held): boolean {
   const counted = [...parcels, given].flatMap((one) => (one.owner === given.owner ? [one, one] : one))
   return (
@@ -109,7 +114,7 @@ function answered(disk: Disk, line: Line, desks: Desks): Own[] {
   ]
 }
 
-/** The parameters of the address, if the request is a call of this operation. */
+/** Returns the path parameters if the request matches this operation. */
 function paramsOf(operation: Operation, { method, url }: Http2ServerRequest): Record<string, string> | undefined {
   const found = new RegExp(`^${placeOf(operation).replaceAll(/:(\w+)/g, '(?<$1>[^/?]+)')}(\\?|$)`).exec(url)
   return method === operation.method && found !== null ? { ...found.groups } : undefined
@@ -140,7 +145,9 @@ function send(response: Http2ServerResponse, status: number, body: unknown): voi
   response.writeHead(status, { ...headers, [nodeHeader]: 'yes' }).end(JSON.stringify(body))
 }
 
-/** Only pages of the node's own origin may write, and the platform is told that they are the platform's. */
+/**
+ * Creates the request handler. It rejects requests from other origins, because the proxy replaces the Origin header with the platform's.
+ */
 export function serving({ own: { origin }, offices }: Settings, disk: Disk, line: Line, desks: Desks) {
   const all = answered(disk, line, desks)
 
@@ -153,10 +160,10 @@ export function serving({ own: { origin }, offices }: Settings, disk: Disk, line
       return send(response, verdict.refusal.status, verdict.refusal.body)
     }
     const body = await bodyOf(operation, request)
-    // Read anew: another desk may have called while the body came.
+    // Read the queue again: another desk may have changed it while the body arrived.
     const latest = () => desks.findQueue(officeId) ?? verdict.queue
     send(response, 200, work({ officeId, params, body, queue: latest(), owner: verdict.owner }))
-    // The platform has a copy, for residents' phones. One that is lost on the way is made good at the next request.
+    // Update the platform's copy, which residents' phones read. If this fails, the next request repeats it.
     if (verdict.theirs !== undefined && !isDeepStrictEqual(verdict.theirs.today, latest().today))
       await line.ask(putQueue, session, { params, body: latest().today })
   }

@@ -1,21 +1,21 @@
-/** Settings of a station node, from the environment, with a sentence for each mistake. */
+/** Reads and validates the station node's settings from the environment. */
 import { Id } from '#contract/schemas'
 
 export interface Settings {
-  /** The one server that the node speaks to. */
+  /** The platform's URL. The node contacts no other server. */
   platform: URL
-  /** What the clerks open; the node listens at its port. */
+  /** The node's own URL, which clerks open. The node listens on its port. */
   own: URL
-  /** Ids of the offices whose queue and parcels it keeps. Whatever others ask is only passed on. */
+  /** Ids of the offices whose queues and parcels the node stores. Requests for other offices are proxied. */
   offices: string[]
   host: string
-  /** Not the demo's, which `npm run reset` deletes. */
+  /** The data folder. Its default differs from the demo's, which `npm run reset` deletes. */
   folder: string
 }
 
 const example = 'PLATFORM_URL=https://yigongli.example PUBLIC_URL=https://192.168.1.5:8443 OFFICE_ID=… npm start -- --station'
 
-/** Scheme, host and port, and nothing else. */
+/** Parses a URL that has only a scheme, host and port. */
 function addressIn(text = ''): URL | undefined {
   const url = URL.parse(text)
   return url !== null && url.href === `${url.origin}/` ? url : undefined
@@ -23,7 +23,7 @@ function addressIn(text = ''): URL | undefined {
 
 const isLocal = ({ hostname }: URL) => ['localhost', '127.0.0.1', '[::1]'].includes(hostname)
 
-/** @throws Error naming each variable that is wrong and what it must be */
+/** @throws Error listing each invalid variable and its expected format */
 export function readSettings({ PLATFORM_URL, PUBLIC_URL, OFFICE_ID = '', HOST, DATA_DIR }: Record<string, string | undefined>): Settings {
   const [platform, own] = [addressIn(PLATFORM_URL), addressIn(PUBLIC_URL)]
   const offices = OFFICE_ID.split(',').map((id) => id.trim().toLowerCase())
@@ -31,9 +31,9 @@ export function readSettings({ PLATFORM_URL, PUBLIC_URL, OFFICE_ID = '', HOST, D
     !(platform?.protocol === 'https:' || (platform?.protocol === 'http:' && isLocal(platform))) &&
       'PLATFORM_URL: 请写平台的网址，以 https:// 开头，不带路径 / must be the address of the platform, beginning with https://, without a path',
     (own?.protocol !== 'https:' || own.hostname.startsWith('[') || own.origin === platform?.origin) &&
-      'PUBLIC_URL: 请写同事访问这台电脑的网址：https://、固定的 IPv4 地址或名字、端口 / must be where the clerks reach this computer: https://, its fixed IPv4 address or name, and a port',
+      'PUBLIC_URL: 请写同事访问这台电脑的网址：https://、固定的 IPv4 地址或名字、端口 / must be the URL of this computer for clerks: https://, its fixed IPv4 address or name, and a port',
     offices.some((id) => !Id.safeParse(id).success) &&
-      'OFFICE_ID: 请写本站的编号，即公示屏网址的最后一段；几个单位合用，用逗号隔开 / must be the id of this station, the last part of its notice screen’s address; several with commas between',
+      'OFFICE_ID: 请写本站的编号，即公示屏网址的最后一段；几个单位合用，用逗号隔开 / must be the id of this station, the last part of its notice screen’s address; separate several ids with commas',
   ].filter((line) => line !== false)
   if (platform === undefined || own === undefined || wrong.length > 0)
     throw new Error(`站点主机没有启动 / the station node was not started:\n  ${wrong.join('\n  ')}\n例如 / for example: ${example}`)

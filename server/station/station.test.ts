@@ -1,7 +1,4 @@
-/**
- * A station node as `npm start -- --station` runs it, between two clerks and the real platform, on a line that is cut (docs/adr/0031).
- * Seen to fail: with a parcel kept in memory alone, with everybody let in while the line is down, with the origin not looked at, and without the copy of the queue.
- */
+/** Runs a real station node process between two clerks and the platform, over a connection that the tests interrupt (docs/adr/0031). */
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
 import { randomUUID } from 'node:crypto'
 import { once } from 'node:events'
@@ -40,14 +37,14 @@ const scan = Buffer.from(`%PDF-1.4 ${'a page of her papers '.repeat(20_000)}`)
 
 let testApp: TestApp
 let params: { organisationId: string }
-/** As they reach the platform directly; `.on(atNode)` through the node. */
+/** These clerks call the platform directly, or through the node with `.on(atNode)`. */
 let [luo, pan, elsewhere] = [] as unknown as [Person, Person, Person]
 let keys: Keys
 let node: ChildProcess
 let origin: string
 let folder: string
 
-/** The line: a real connection that is passed on, refused, or left without an answer. */
+/** The state of the TCP proxy to the platform: it forwards, refuses, or never responds. */
 let line: 'up' | 'cut' | 'silent' = 'up'
 let wire: Server
 const sockets = new Set<Socket>()
@@ -89,7 +86,7 @@ async function restart(change: (state: State) => Partial<State>): Promise<void> 
   }
 }
 
-/** Trusting the node's certificate and no other. */
+/** Sends a request to the node, trusting only the node's certificate. */
 async function send(method: string, path: string, headers: object, body?: Buffer) {
   const asking = request(origin, {
     method,
@@ -153,14 +150,14 @@ const statusOf = async (person: Person, operation: Operation = getQueue) => (awa
 const take = async (person: Person, lane: 'USUAL' | 'FIRST', ticketId = randomUUID()) =>
   (await person.on(atNode).call(putTicket, { params: { ...params, ticketId }, body: { lane } })).number
 
-test('started without the platform’s address it says what is missing', () => {
+test('exits and lists the errors when settings are missing or invalid', () => {
   const env = { ...process.env, PLATFORM_URL: '', PUBLIC_URL: 'http://192.168.1.5:8443' }
   const { status, stderr } = spawnSync(process.execPath, ['start.mjs', '--station'], { cwd: projectRoot, env, encoding: 'utf8' })
   expect(status).toBe(1)
   expect(stderr).toMatch(/PLATFORM_URL: .*address of the platform.*\n.*PUBLIC_URL: .*https.*\n.*OFFICE_ID: /)
 })
 
-test('it lets in whom the platform lets in, from its own pages, and leads nowhere else', async () => {
+test('admits only users whom the platform admits, rejects other origins, and proxies only to the platform', async () => {
   const [gone, leaving, late] = [
     await deskAt(testApp, '被撤销', town),
     await deskAt(testApp, '下班了', town),
@@ -187,7 +184,7 @@ test('it lets in whom the platform lets in, from its own pages, and leads nowher
   setLine('up')
 })
 
-test('two desks share one queue through a silent line and a power cut, and the platform gets it back', async () => {
+test('two desks share one queue through an outage and a restart, and the queue syncs back afterwards', async () => {
   await luo.call(putTicket, { params: { ...params, ticketId: randomUUID() }, body: { lane: 'USUAL' } })
   const calls = { params: { stationId: params.organisationId } }
   await expect.poll(async () => (await luo.on(atNode).call(getQueue, { params })).today.taken).toBe(1)
@@ -205,13 +202,13 @@ test('two desks share one queue through a silent line and a power cut, and the p
   expect(screen).toMatchObject({ called: [{ number: 4 }, { number: 1 }], waiting: [2, 3] })
   setLine('up')
   await expect.poll(() => statusOf(pan).then(() => testApp.stranger.call(getCalls, calls))).toEqual(screen)
-  // A copy that has given fewer numbers is not taken, and one that is no queue is named.
+  // The platform ignores an older copy of the queue, and rejects one with duplicate tickets.
   expect((await luo.call(putQueue, { params, body: { ...today, taken: 1, tickets: [] } })).today).toEqual(today)
   const twice = await luo.refusal(putQueue, { params, body: { ...today, tickets: [...today.tickets, ...today.tickets] } })
   expect(twice.fields).toMatchObject([{ path: 'body.tickets' }])
 })
 
-test('whoever a copy leaves out stands among the skipped and gets their place back, and the audit names who brought it', async () => {
+test('tickets missing from an uploaded queue become skipped and can be restored, and the upload is audited', async () => {
   const { today } = await pan.on(atNode).call(getQueue, { params })
   const without = { ...today, tickets: today.tickets.filter(({ number }) => number !== 2) }
   expect(await pan.on(atNode).call(putQueue, { params, body: without })).toMatchObject({ waiting: [{ number: 3 }], missed: [2] })
@@ -230,7 +227,7 @@ const written = (operation: Operation, input: object, { postId } = luo): Waiting
   seq: (seq += 1),
 })
 
-test('what a clerk gave it arrives once with its scan, though her computer is broken and the node was killed; its disk tells nothing', async () => {
+test("parcels and scans survive a crash and arrive once without the clerk's computer, and the disk has no plaintext", async () => {
   const [granny, farmer, fileId] = [somebody(), somebody(), randomUUID()]
   const answers = {
     applicant: granny,
@@ -275,7 +272,7 @@ test('what a clerk gave it arrives once with its scan, though her computer is br
   const { key } = await ofVillage.person.call(getCounterKey, { params: { organisationId: ofVillage.organisationId } })
   expect(await readNote(note ?? '', key)).toBeUndefined()
 
-  // The last one has been carried to town meanwhile.
+  // Meanwhile another user delivers the last package.
   const { packageId = null, sealed = '' } = given.at(-1) ?? {}
   await elsewhere.call(putPackage, { params: { packageId: packageId ?? '' }, body: { sealed } })
   setLine('up')
@@ -285,7 +282,7 @@ test('what a clerk gave it arrives once with its scan, though her computer is br
   expect(await held()).toHaveLength(4)
   await expect.poll(() => readdirSync(join(folder, 'sealed'))).toEqual([])
 
-  // Her computer is mended, and sends all of it itself.
+  // The clerk's computer works again and sends the same commands.
   for (const { id, ...body } of acts)
     expect(await luo.on(atNode).call(putAct, { params: { actId: id }, body })).toMatchObject({ repeated: true })
   const { items } = await pan.call(listCases, { params, query: { view: 'all' } })
@@ -295,7 +292,7 @@ test('what a clerk gave it arrives once with its scan, though her computer is br
   expect((await pan.ask(getFile, { params: { fileId } })).status).toBe(404)
 })
 
-test('a clerk of another office leaves nothing on it, and its own cannot make it slow', async () => {
+test('stores nothing for other offices, and limits the total size of notes', async () => {
   const { person, organisationId } = await deskAt(testApp, '外县人', '532301000000')
   const body = { packageId: null, sealed: 'x', note: 'n' }
   const give = async (by: Person, to: object) =>
@@ -310,7 +307,7 @@ test('a clerk of another office leaves nothing on it, and its own cannot make it
   await restart(() => ({ parcels: [] }))
 })
 
-test('one clerk cannot take the room of the others', async () => {
+test("one clerk cannot use up the other clerks' storage", async () => {
   setLine('cut')
   const body = { packageId: null, sealed: 'x', note: 'n' }
   const give = async (by: Person) => (await by.on(atNode).ask(putParcel, { params: { ...params, parcelId: randomUUID() }, body })).status
@@ -321,7 +318,7 @@ test('one clerk cannot take the room of the others', async () => {
   await restart(() => ({ parcels: [] }))
 })
 
-test('what she gave it before her session ended arrives when she signs in on any computer; what was given afterwards does not', async () => {
+test('parcels stored before a session ended arrive after the clerk signs in again; later ones are rejected', async () => {
   const { person: bai } = await deskAt(testApp, '白小兰', town)
   const hers = await keysOf(bai.on(atNode))
   await expect.poll(() => statusOf(bai)).toBe(200)
@@ -348,7 +345,7 @@ test('what she gave it before her session ended arrives when she signs in on any
   await expect.poll(stands).not.toContain('waiting')
   for (const { id } of await held()) await pan.on(atNode).call(removeParcel, { params: { ...params, parcelId: id } })
   expect(await stands()).toEqual(['paused', 'paused', 'paused', 'paused'])
-  // Nobody else's word on when it came counts.
+  // Only the author may supply `keptAt`.
   const [{ id: fileId = '' } = {}, query] = [(await held())[2], { keptAt: new Date(Date.now() - 60_000).toISOString() }]
   const body = readFileSync(join(folder, 'sealed', fileId))
   expect((await pan.refusal(putPackedFile, { params: { fileId }, query, body })).code).toBe('PACKAGE_SESSION_ENDED')
@@ -359,7 +356,7 @@ test('what she gave it before her session ended arrives when she signs in on any
   await restart(() => ({ parcels: [] }))
 })
 
-test('a packed file counts under its own id, signed by a device that is still signed in; what is refused is kept and tried again', async () => {
+test('a packed file needs a matching id and an active device key, and a rejected one is retried', async () => {
   const fileId = randomUUID()
   const packed = (device: Keys['device'], name = 'a.pdf') => sealFile({ fileId, name }, new Blob([scan]), device, keys.platform)
   const refusal = async (sealed: string, id = fileId) =>
@@ -376,13 +373,13 @@ test('a packed file counts under its own id, signed by a device that is still si
   const stands = async () => (await pan.on(atNode).call(listParcels, { params })).items.map((one) => one.stands)
   await pan.on(atNode).call(putParcel, { params: { ...params, parcelId: fileId }, body: { packageId: null, sealed, note: null } })
   await expect.poll(stands).toEqual(['refused'])
-  // The reason goes away.
+  // Remove the cause of the rejection.
   await testApp.inside((ctx) => ctx.query(sql`update platform.session set expires_at = '2199-01-01' where account_id = ${luo.accountId}`))
   await restart(({ parcels }) => ({ parcels: parcels.map((one) => ({ ...one, triedAt: one.triedAt - 3_600_000 })) }))
   await expect.poll(stands).toEqual(['arrived'])
 })
 
-test('after three days without a line the queue begins anew; after fifteen nobody is let in on the last word of the platform', async () => {
+test('after 3 days offline ticket numbers restart at 1, and after 15 days cached sign-ins expire', async () => {
   setLine('cut')
   const later = (days: number) => restart(({ offsetMs }) => ({ offsetMs: offsetMs + days * 86_400_000 }))
   await later(3)

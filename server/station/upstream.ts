@@ -1,4 +1,7 @@
-/** The line to the platform: what browsers ask is passed on, and the node asks in the name of a clerk. It leads to this one server and nowhere else. */
+/**
+ * The node's connection to the platform. It proxies browser requests and makes calls with a clerk's session. It never contacts another
+ * server.
+ */
 import { type ClientRequest, type IncomingHttpHeaders, type IncomingMessage, request as overHttp } from 'node:http'
 import type { Http2ServerRequest, Http2ServerResponse } from 'node:http2'
 import { request as overHttps } from 'node:https'
@@ -18,17 +21,17 @@ export interface Answer {
 interface Asked {
   params: Record<string, string>
   query?: Record<string, string>
-  /** JSON, or as a string the bytes themselves. */
+  /** An object is sent as JSON, a string as raw bytes. */
   body?: object | string
-  /** Milliseconds of silence after which the platform counts as away. */
+  /** Idle timeout in milliseconds, after which the platform counts as unreachable. */
   patience?: number
 }
 
 const connectMilliseconds = 8000
-/** Longer than a stream or the slowest answer is silent. */
+/** The default idle timeout. Longer than any pause in a stream or a slow response. */
 const silentMilliseconds = 120_000
 
-/** Headers of one connection, and those by which a proxy says for whom it asks: nobody chooses their address through a node. */
+/** Hop-by-hop headers, and forwarding headers that would let a client fake its address. */
 const notPassed =
   /^(:.*|host|connection|keep-alive|upgrade|http2-settings|transfer-encoding|te|trailer|expect|proxy-.*|forwarded|x-forwarded-.*)$/
 const passed = (headers: IncomingHttpHeaders) => Object.fromEntries(Object.entries(headers).filter(([name]) => !notPassed.test(name)))
@@ -39,9 +42,12 @@ const away =
 
 export class Line {
   readonly #platform: URL
-  /** Why the platform did not answer when it was last asked; undefined: it did. */
-  trouble: string | undefined = 'not asked yet'
-  /** Milliseconds by which its clock was ahead of this computer's at the last answer, rounded up to its second; undefined before the first. */
+  /** Why the last call failed, or undefined if the platform responded. */
+  trouble: string | undefined = 'not checked yet'
+  /**
+   * How far the platform's clock was ahead at the last response, in milliseconds (its time is rounded up to the second). Undefined before
+   * the first response.
+   */
   aheadMs: number | undefined
 
   constructor(platform: URL) {
@@ -64,7 +70,7 @@ export class Line {
     return asking.on('timeout', giveUp).on('close', () => clearTimeout(connecting))
   }
 
-  /** @returns undefined when the platform was not reached, or asks to come back later */
+  /** Calls an operation. @returns undefined if the platform is unreachable or responds with 408, 429 or 5xx */
   async ask(operation: Operation, session: Session, { params, query, body, patience }: Asked): Promise<Answer | undefined> {
     const place = placeOf(operation).replaceAll(/:(\w+)/g, (_, name: string) => params[name] ?? '')
     const path = query === undefined ? place : `${place}?${new URLSearchParams(query).toString()}`
@@ -81,12 +87,13 @@ export class Line {
       this.trouble = undefined
       return status >= 500 || status === 429 || status === 408 ? undefined : said
     } catch (error) {
-      this.trouble = error instanceof SyntaxError ? 'no platform answers there' : ((error as NodeJS.ErrnoException).code ?? 'no answer')
+      this.trouble =
+        error instanceof SyntaxError ? 'the response is not from the platform' : ((error as NodeJS.ErrnoException).code ?? 'no answer')
       return undefined
     }
   }
 
-  /** Where the platform is not reached a call gets no answer at all, which is what pages know as having no network. */
+  /** Proxies a request. If the platform is unreachable, an API request is dropped without a response, which the pages treat as offline. */
   pass(request: Http2ServerRequest, response: Http2ServerResponse): void {
     const { method, url, headers } = request
     const { origin } = this.#platform
@@ -102,7 +109,7 @@ export class Line {
       else response.writeHead(503, { 'content-type': 'text/plain; charset=utf-8', 'cache-control': 'no-store' }).end(away)
     })
     response.on('close', () => asking.destroy())
-    // A body of no stated length could be read as a second request. No browser sends one.
+    // Drop a body without Content-Length, which could smuggle a second request. Browsers never send one.
     if (headers['content-length'] === undefined) asking.end()
     else request.pipe(asking)
   }

@@ -1,10 +1,10 @@
 /**
- * The access matrix: every operation × every role × every relation of the organisation to the caller's post, and nobody signed in;
- * what must happen stands beside the operation in the contract (`access.expect`). Without the permission 403, outside the scope 404
- * in the very words of “does not exist”, anything else counts as let in.
+ * The access matrix: every operation × every role (and an anonymous caller) × every relation of the organisation to the caller's post. The
+ * contract declares the expected result (`access.expect`). A missing permission gives 403. An out-of-scope target gives the same 404 as a
+ * missing one. Any status except 401, 403 and 404 counts as allowed.
  *
- * Seen to fail: with `contains` turned round in `Scope`, with `expect` of one operation widened, and with the refusal outside the
- * scope given a sentence of its own.
+ * These tests fail if `Scope.contains` is reversed, if an operation's `expect` is widened, or if the out-of-scope error gets its own
+ * message.
  */
 import { randomUUID } from 'node:crypto'
 import type { AddressInfo } from 'node:net'
@@ -30,7 +30,7 @@ import { plantCase, plantReport } from './case.ts'
 import { earlierToday } from './gathering.ts'
 import { plantImport } from './importFile.ts'
 
-/** Kinds do not matter here; this one may stand below itself and has members and gatherings at every level. */
+/** The kind does not matter here. FLOATING_ORG is used because it can be nested and has members and gatherings at every level. */
 const at = (name: string, above: string | null, county: string): TestOrganisation => ({ name, kind: 'FLOATING_ORG', above, county })
 const tree = [
   at('root', null, '530000'),
@@ -43,11 +43,11 @@ const tree = [
 ]
 const relations: Relation[] = ['own', 'child', 'parent', 'sibling', 'other']
 
-/** Records that an address may name, one of each at each organisation. */
+/** Ids for path parameters. Each organisation has one record of each type. */
 interface Records {
   memberId: string
   gatheringId: string
-  /** A paper that belongs to the gathering. */
+  /** A file attached to the gathering. */
   fileId: string
   kitId: string
   kitFileId: string
@@ -58,7 +58,7 @@ interface Records {
   assessmentId: string
   sessionId: string
   entryId: string
-  /** An entry of a register, and a sheet. */
+  /** A register entry; `batchId` is a batch of entries. */
   itemId: string
   batchId: string
 }
@@ -71,7 +71,7 @@ const records = new Map<string, Records>()
 beforeAll(async () => {
   testApp = await createTestApp(tree)
   await testApp.app.http.listen({ port: 0, host: '127.0.0.1' })
-  // Where only some of a role are let in (`access.only`), this one is among them: a member with a seat in the branch committee.
+  // Give the member a seat on the branch committee, so that operations restricted by `access.only` allow them.
   const seated = randomUUID()
   const sits = { MEMBER: seated, GUEST: randomUUID() }
   for (const role of roleNames)
@@ -147,7 +147,7 @@ beforeAll(async () => {
       body: { trial: false, asks: Object.keys(room), rows: [hall] },
     })
     records.set(name, {
-      // It assesses itself, so that one address serves the office, the expert and the unit.
+      // The organisation assesses itself, so that one URL works for the office, the expert and the unit.
       ...(await testApp.inside((ctx) => plantAssessment(ctx, testApp.node(name), testApp.node(name), [personOf('EXPERT').accountId]))),
       admissionId,
       itemId,
@@ -173,7 +173,7 @@ const personOf = (role: Role): Person => {
   return person
 }
 
-/** Every parameter of the address filled: the organisation, its records, and ids of nothing for the rest. */
+/** Fills every path parameter with the organisation, one of its records, a fixed value or a random id. */
 function addressed(operation: Operation, organisationId: string, of: Records | undefined): Record<string, string> {
   const fixed: Record<string, string> = {
     organisationId,
@@ -193,7 +193,7 @@ function addressed(operation: Operation, organisationId: string, of: Records | u
   return Object.fromEntries(names.map((name) => [name, fixed[name] ?? randomUUID()]))
 }
 
-/** A question that every list takes; the others take none. */
+/** Required query parameters, by operation id. */
 const queries: Record<string, Record<string, string>> = {
   'areas.searchAreas': { q: '云南' },
   'identity.findPlaces': { q: '云南' },
@@ -215,8 +215,8 @@ const queries: Record<string, Record<string, string>> = {
 }
 
 /**
- * Calls an operation with an address that leads to a record and, where one may be sent, a body that is wrong: who is let in is told
- * so (400), and nothing is written that the next call would find.
+ * Calls an operation on an existing record, with an invalid body where a body is allowed. An authorized caller then gets 400, and no write
+ * affects the next call.
  */
 async function knock(person: Person, operation: Operation, params: Record<string, string>): Promise<{ status: number; body: unknown }> {
   if (operation.stream === true) return knockAtStream(person, operation, params)
@@ -230,7 +230,7 @@ async function knock(person: Person, operation: Operation, params: Record<string
   })
 }
 
-/** A stream never ends by itself, so it is called over a real connection and left when the answer begins. */
+/** Calls a stream over a real connection and aborts once the response starts, because a stream never ends by itself. */
 async function knockAtStream(person: Person, operation: Operation, params: Record<string, string>) {
   const { port } = testApp.app.http.server.address() as AddressInfo
   const path = operation.path.replaceAll(/:([A-Za-z]+)/g, (_all, name: string) => params[name] ?? '')
@@ -241,11 +241,11 @@ async function knockAtStream(person: Person, operation: Operation, params: Recor
   return { status: answer.status, body }
 }
 
-type Outcome = 'let in' | '401' | '403' | '404'
-const outcomeOf = (status: number): Outcome => (status === 401 || status === 403 || status === 404 ? (`${status}` as Outcome) : 'let in')
+type Outcome = 'allowed' | '401' | '403' | '404'
+const outcomeOf = (status: number): Outcome => (status === 401 || status === 403 || status === 404 ? (`${status}` as Outcome) : 'allowed')
 
 describe('every operation', () => {
-  test('opens to exactly those its contract names', { timeout: 300_000 }, async () => {
+  test('allows exactly the callers that its contract lists', { timeout: 300_000 }, async () => {
     const wrong: string[] = []
     let cells = 0
     for (const operation of operations) {
@@ -253,7 +253,7 @@ describe('every operation', () => {
       for (const { role, relation, expected } of expectations(operation)) {
         const params = addressed(operation, testApp.node(relation).id, records.get(relation))
         const { status } = await knock(role === 'NOBODY' ? testApp.stranger : personOf(role), operation, params)
-        const open = 'may' in access ? outcomeOf(status) : status === 401 || status === 403 ? (`${status}` as Outcome) : 'let in'
+        const open = 'may' in access ? outcomeOf(status) : status === 401 || status === 403 ? (`${status}` as Outcome) : 'allowed'
         cells += 1
         if (open !== expected || status === 500)
           wrong.push(`${operation.id} for ${role} at ${relation}: ${open} (${status}), expected ${expected}`)
@@ -264,7 +264,7 @@ describe('every operation', () => {
     expect(cells).toBeGreaterThan(1200)
   })
 
-  test('tells one who is outside exactly what it tells of something that does not exist', async () => {
+  test('gives the same response for an out-of-scope organisation as for a missing one', async () => {
     const different: string[] = []
     let compared = 0
     for (const operation of operations) {
@@ -284,7 +284,7 @@ describe('every operation', () => {
     expect(compared).toBeGreaterThan(80)
   })
 
-  test('named with a record of another organisation says the same as of a record that does not exist', async () => {
+  test('gives the same response for a record of another organisation as for a missing record', async () => {
     const different: string[] = []
     let compared = 0
     const inner: Operation[] = operations.filter(({ path, body, method, access }) => {
@@ -317,29 +317,29 @@ describe('every operation', () => {
 const pick = (operation: Operation, of: Records | undefined): Record<string, string> =>
   Object.fromEntries(Object.entries({ ...of }).filter(([name]) => operation.path.includes(`:${name}`)))
 
-/** What the contract says of each cell. */
+/** Yields the outcome that the contract declares for each role and relation. */
 function* expectations(operation: Operation): Generator<{ role: Role | 'NOBODY'; relation: Relation; expected: Outcome }> {
   const { access } = operation
-  // Whoever holds no secret is let in nowhere by it, whatever else they hold; with one, cases.test.ts.
+  // Without the secret, every role is rejected. cases.test.ts covers calls with a secret.
   if ('secret' in access) {
     for (const role of ['NOBODY', ...roleNames] as const) yield { role, relation: 'own', expected: '401' }
     return
   }
   const open = 'public' in access
-  yield { role: 'NOBODY', relation: 'own', expected: open ? 'let in' : '401' }
+  yield { role: 'NOBODY', relation: 'own', expected: open ? 'allowed' : '401' }
   for (const role of roleNames) {
     if (!('may' in access)) {
-      yield { role, relation: 'own', expected: 'let in' }
+      yield { role, relation: 'own', expected: 'allowed' }
       continue
     }
     for (const relation of access.within === 'post' ? (['own'] as const) : relations) {
       const allowed = access.expect[role]?.includes(relation) ?? false
-      yield { role, relation, expected: allowed ? 'let in' : holds(role, access.may) ? '404' : '403' }
+      yield { role, relation, expected: allowed ? 'allowed' : holds(role, access.may) ? '404' : '403' }
     }
   }
 }
 
-test('a role is expected to succeed exactly where it holds the permission', () => {
+test('access.expect lists exactly the roles that have the permission', () => {
   const wrong = operations.flatMap(({ id, access }) =>
     'may' in access
       ? roleNames.filter((role) => holds(role, access.may, true) !== role in access.expect).map((role) => `${id}: ${role}`)
@@ -348,7 +348,7 @@ test('a role is expected to succeed exactly where it holds the permission', () =
   expect(wrong).toEqual([])
 })
 
-test('a member is told about by name only to those who may read members', async () => {
+test("only roles with permission to read members can read a member's record", async () => {
   const { memberId } = records.get('own') ?? { memberId: '' }
   const params = { organisationId: testApp.node('own').id, memberId }
   expect(await personOf('BRANCH_SECRETARY').call(members.getMember, { params })).toMatchObject({ id: memberId })

@@ -1,4 +1,6 @@
-/** The access matrix of the intranet's own operations (see access.test.ts): the office itself is let in, and nobody above, beside or below it. */
+/**
+ * The access matrix of intranet-only operations (see access.test.ts). A post works at its own office only, not above, beside or below it.
+ */
 import { randomUUID } from 'node:crypto'
 import fc from 'fast-check'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -12,23 +14,23 @@ let testApp: TestApp
 beforeAll(async () => void (testApp = await createTestApp(undefined, { zone: 'intranet' })))
 afterAll(() => testApp.close())
 
-/** An address is checked before the caller is, so it must have its shape. */
+/** Generates valid path or query parameters, because the URL is validated before the caller is authorized. */
 function fitting(schema: z.ZodType | undefined): Record<string, string> {
   if (schema === undefined || schema.safeParse({}).success) return {}
   const tried = fc.sample(right(schemaOf(schema), [randomUUID()]), { numRuns: 200, seed: 1 }) as object[]
   const asText = tried.map((each) => Object.fromEntries(Object.entries(each).map(([key, value]) => [key, String(value)])))
-  return asText.find((each) => schema.safeParse(each).success) ?? expect.unreachable('no address fits')
+  return asText.find((each) => schema.safeParse(each).success) ?? expect.unreachable('no generated parameters match the schema')
 }
 
 const addresses = new Map(innerOperations.map(({ id, params, query }) => [id, { params: fitting(params), query: fitting(query) }]))
 
-test('each is refused to every role its contract does not name, and to the others anywhere but at their own office', async () => {
+test('each intranet operation allows only the roles that its contract lists, and only at their own office', async () => {
   const wrong: string[] = []
   for (const role of [null, ...roleNames]) {
     const person = role === null ? testApp.stranger : await testApp.signIn(role, '甲县委')
     for (const operation of innerOperations) {
       const { access, id, method, bodyType } = operation
-      if (!('may' in access)) throw new Error(`${id} asks for no post`)
+      if (!('may' in access)) throw new Error(`${id} does not require a post`)
       const isNamed = role !== null && role in access.expect
       if (role !== null && holds(role, access.may, true) !== isNamed) wrong.push(`${id} misstates ${role}`)
       for (const place of isNamed ? ['甲县委', '省委', '乙县委', '甲镇党委'] : ['甲县委']) {
@@ -43,7 +45,7 @@ test('each is refused to every role its contract does not name, and to the other
   expect(wrong).toEqual([])
 })
 
-test('without signing in there is no case, and nothing of a person', () => {
+test('no anonymous intranet operation exposes cases or personal data', () => {
   const open = intranetOperations.filter(({ access }) => 'public' in access || 'secret' in access).map(({ id }) => id)
   expect(
     open.filter(

@@ -1,4 +1,4 @@
-/** 发展党员 for tests, through the contract: an application, each step by whoever it is up to, and the meetings that decide. */
+/** Drives an admission (发展党员) through the API: the application, each step in the responsible post, and the deciding meetings. */
 import { randomUUID } from 'node:crypto'
 import { openWithPast } from '#modules/core/cases'
 import * as contract from '#contract/membership/admission'
@@ -17,20 +17,20 @@ import { Person } from './person.ts'
 export type Admission = ReturnsOf<typeof contract.getAdmission>
 type Answers = Record<string, unknown>
 
-/** Who acts. The recorder writes the records of meetings and the secretary confirms them. */
+/** The actors of an admission. The recorder writes meeting records and the secretary confirms them. */
 export interface Admitting {
   app: App
   branch: Node
   committee: Node
   secretary: Person
   recorder: Person
-  /** Of the committee. */
+  /** The committee's administrator. */
   admin: Person
 }
 
 let made = 0
 
-/** Of nobody: no place has the code of the province. */
+/** Generates an identity number that no real person has: its area code is that of the province itself. */
 export function numberOfApplicant(bornOn = '1900-06-15'): string {
   made += 1
   const digits = `530000${bornOn.replaceAll('-', '')}${String(999 - (made % 500))}`
@@ -52,7 +52,7 @@ export async function apply(at: Admitting, ...said: Parameters<typeof applicatio
   return readAdmission(at, caseId)
 }
 
-/** Whoever is no member yet signs in as a resident, with the number they left. */
+/** Signs in an applicant, who is not a member yet, as a resident with the phone number from the application. */
 export const signInAsApplicant = ({ http, jobsPool, services: { identity } }: App, name: string, phone: string): Promise<Person> =>
   transact(jobsPool, async (ctx) => {
     const [accountId, deviceId] = [await identity.ensureAccount(ctx, { id: randomUUID(), name, phone, subjectId: null }), randomUUID()]
@@ -65,19 +65,19 @@ export const signInAsApplicant = ({ http, jobsPool, services: { identity } }: Ap
     })
   })
 
-/** Somebody of the roster goes on at their stage, as the committee confirms. */
+/** Starts an admission at the current stage of a person already on the roster, with the committee's approval. */
 export function joinAt({ secretary, branch, admin }: Admitting, body: BodyIn<typeof contract.joinAdmission>): Promise<Admission> {
   const params = { organisationId: branch.id, admissionId: randomUUID() }
   return withApproval(admin, () => secretary.call(contract.joinAdmission, { params, body }))
 }
 
-/** What follows by itself from meetings, moves and deaths has followed. */
+/** Runs the projections and jobs that update admissions after meetings, transfers and deaths. */
 export async function settleAdmissions(app: App): Promise<void> {
   await catchUp(app.jobsPool, app.projections)
   await runQueuedJobs(app, 'admission.follow')
 }
 
-/** The step as the page sends it, from the post that is offered it: its form as it comes filled in, and these answers. */
+/** Builds a step's request from its prefilled form plus `answers`, and finds the person who may take the step. */
 export async function stepAs(at: Admitting, admissionId: string, step: string, answers: Answers = {}) {
   for (const [person, { id: organisationId }] of [
     [at.secretary, at.branch],
@@ -97,7 +97,7 @@ export async function takeAdmissionStep(at: Admitting, admissionId: string, step
   await person.call(takeStep, asked)
 }
 
-/** The committee has so many books more. */
+/** Adds `count` application books to the committee's stock. */
 export async function receiveBooks({ admin, committee }: Admitting, count = 20): Promise<void> {
   made += 1
   const first = 20_000_000 + made * 1000
@@ -111,16 +111,17 @@ export interface Vote {
   admissionId: string
   motion: BodyIn<typeof contract.putOnAgenda>['motion']
   months?: number
-  /** All who are there, unless told. */
+  /** Votes in favour. Default: all voters present. */
   agree?: number
   written?: number
-  /** As the recorder wrote it, if not as it was on the agenda. */
+  /** The resolution's title, if it differs from the agenda item. */
   title?: string
 }
 
 /**
- * Plans a meeting on that day with an item for each, unless there is one, holds it, records and confirms it; what it decides has followed. A meeting of today is over by now.
- * @param present how many of those with a vote came; all unless told
+ * Holds, records and confirms a meeting on `day` with one agenda item per vote, then applies its decisions. Reuses a meeting already
+ * planned for that day. A meeting today ends no later than now.
+ * @param present number of voters who attend; default: all
  */
 export async function meetOn(at: Admitting, day: string, votes: readonly Vote[], present = Infinity) {
   const { secretary, recorder, branch } = at
@@ -160,13 +161,13 @@ export async function meetOn(at: Admitting, day: string, votes: readonly Vote[],
   return { params, agenda }
 }
 
-/** Two full members of the branch, as answers name them. */
+/** Lists the branch's full members in the format of form answers. */
 async function twoOf({ secretary, branch }: Admitting) {
   const { items } = await secretary.call(listMembers, { params: { organisationId: branch.id }, query: { limit: 100 } })
   return items.filter(({ counts }) => counts).map(({ id, name }) => ({ memberId: id, name }))
 }
 
-/** What is usually answered beside the day. */
+/** Default form answers for each step, given its date. */
 const usual: Readonly<Record<string, (day: string) => Answers>> = {
   talk: (talkedOn) => ({ talkedOn, gist: '在村里种橡胶，参加巡边三年，想像老党员那样为大家办事。' }),
   choose: (activistOn) => ({ activistOn }),
@@ -188,7 +189,7 @@ const usual: Readonly<Record<string, (day: string) => Answers>> = {
   archive: (archivedOn) => ({ archivedOn }),
 }
 
-/** By the number of the step. */
+/** Step names by step number. */
 const nextSteps: Readonly<Record<number, string>> = Object.fromEntries(
   'talk choose file mentor examine propose confirm introduce vet train REVIEW preview fill ADMIT interview approve report place swear observe request FULL makeFull archive'
     .split(' ')
@@ -196,8 +197,8 @@ const nextSteps: Readonly<Record<number, string>> = Object.fromEntries(
 )
 
 /**
- * Takes the usual steps until step `until` of the 25 is next (26: to the end), or the next cannot have happened yet.
- * @param on the day of them all; without, each as early as it may be, written down today
+ * Takes steps with default answers until step `until` of 25 is next (26: to the end), or until it is too early for the next step.
+ * @param on the date of all steps; default: the earliest allowed date of each, recorded today
  */
 export async function goOn(at: Admitting, admissionId: string, until: number, on?: string): Promise<Admission> {
   for (;;) {
@@ -221,7 +222,7 @@ export async function goOn(at: Admitting, admissionId: string, until: number, on
   }
 }
 
-/** An admission at whatever organisation, for the matrix of access. @returns its id */
+/** Creates an admission at any organisation, for the access matrix. @returns its id */
 export async function plantAdmission(ctx: Context, services: Services, organisation: Node, memberId: string): Promise<string> {
   const [id, on] = [randomUUID(), dayOf(ctx.now)]
   const answers = { candidate: { memberId, name: '张建国' }, appliedOn: on, dueOn: addMonths(on, 1) }

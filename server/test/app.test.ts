@@ -1,4 +1,4 @@
-/** The house that tests open: people sign in to it, see their part of the tree, and it closes at once, followers or not. */
+/** Smoke test of the test app: a user can sign in and sees only their part of the tree. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { me } from '#contract/portal/identity'
 import { listMembers } from '#contract/directory/members'
@@ -13,7 +13,7 @@ beforeAll(async () => {
 
 afterAll(() => testApp.close())
 
-test('a secretary signs in at a branch and sees it and its members', async () => {
+test('a secretary sees their own branch and its members, but not another branch', async () => {
   const branch = testApp.node('甲村党支部')
   await testApp.addMembers(branch, 3)
   const secretary = await testApp.signIn('BRANCH_SECRETARY', branch, { name: '李书记' })

@@ -1,7 +1,6 @@
 /**
- * A house for each test file: its own database, copied from the migrated template in a fraction of a second.
- * `createTestDatabase` gives the bare database; `createTestApp` opens the whole house on it, with a small tree of organisations,
- * and lets people sign in.
+ * Gives each test file its own database, copied from the migrated template in a fraction of a second. `createTestDatabase` returns only the
+ * database. `createTestApp` also starts the app on it, with a small organisation tree and sign-in functions.
  */
 import { randomBytes } from 'node:crypto'
 import { mkdtemp, rm } from 'node:fs/promises'
@@ -36,9 +35,9 @@ export type { Person, Problem } from './person.ts'
 export type { TestOrganisation } from './tree.ts'
 
 export interface TestDatabase {
-  /** Connection of the owner of a database that holds the migrated tables and no rows. */
+  /** The owner's connection URL. The database is migrated and empty. */
   url: string
-  /** Drops the database, with whoever is still connected. */
+  /** Drops the database, ending any open connections. */
   close(): Promise<void>
 }
 
@@ -56,7 +55,7 @@ export async function createTestDatabase(zone: AppOptions['zone'] = 'extranet'):
 
 export interface TestApp {
   url: string
-  /** With its keys and files, and in place of the machine's memory. */
+  /** Temporary folder for keys and files; also used as `memoryDir`. */
   dataDir: string
   app: App
   /** @deprecated Use `app`. */
@@ -65,31 +64,31 @@ export interface TestApp {
   node(name: string): Node
   /** Runs work as the system in one transaction, outside row-level security. */
   inside<T>(work: (ctx: Context) => Promise<T>): Promise<T>
-  /** A person with a real account, post and session, acting in that post. */
+  /** Creates a real account, post and session, and returns a client that acts in that post. */
   signIn(role: SignIn['role'], at: string | Node, more?: Pick<SignIn, 'name' | 'memberId' | 'phone'>): Promise<Person>
-  /** Registers so many full members in a branch, through the contract. @returns their ids */
+  /** Registers `count` full members in a branch through the API. @returns their ids */
   addMembers(branch: string | Node, count: number): Promise<string[]>
-  /** Somebody who has not signed in. */
+  /** An anonymous client. */
   stranger: Person
-  /** Lets every projection read what has happened. */
+  /** Applies all committed events to every projection. */
   catchUp(): Promise<void>
-  /** Time passes until this moment: what runs by itself runs at its hour. The clock is the real one again when the house is closed. */
+  /** Advances the clock to `until`, running cron jobs at their scheduled times. `close` resets the clock. */
   passTime(until: Date): Promise<void>
-  /** Text messages the house sent, oldest first. */
+  /** Text messages that the app sent, oldest first. */
   messages: { phone: string; text: string }[]
-  /** Daily digests the house sent. */
+  /** Daily digests that the app sent. */
   digests: { accountId: string; titles: string[] }[]
-  /** Another process of the same platform, on a machine with a memory of its own. Close it before the house. */
+  /** Starts a second app on the same database, like another machine with its own `memoryDir`. Close it before the test app. */
   openBeside(memoryDir: string): Promise<App>
   close(): Promise<void>
 }
 
 /**
- * Creates the whole app (all modules, demo off, every response checked against its schema) over an empty database with a
- * small tree; nothing runs in the background unless `app.startWorker()` is called.
- * @param tree organisations to plant, superiors first; default `smallTree`: 省委 › 甲县委 › 甲镇党委 › 甲村党支部, 乙村党支部 and
- * 省委 › 乙县委 › 乙镇党委 › 丙村党支部
- * @param options other gateways, proxies or sizes than the defaults; `spoilt`: the tests write into the tables themselves, so nothing need add up
+ * Creates the whole app (all modules, demo off, every response checked against its schema) on an empty database with a small tree. Nothing
+ * runs in the background until `app.startWorker()` is called.
+ * @param tree organisations to create, parents first; default `smallTree`: 省委 › 甲县委 › 甲镇党委 › 甲村党支部, 乙村党支部 and 省委 ›
+ * 乙县委 › 乙镇党委 › 丙村党支部
+ * @param options overrides of the app's options; `spoilt` skips the projection check on close, for tests that write to tables directly
  */
 export async function createTestApp(
   tree: readonly TestOrganisation[] = smallTree,
@@ -123,7 +122,7 @@ export async function createTestApp(
   const inside = <T>(work: (ctx: Context) => Promise<T>) => transact(opened.jobsPool, work)
   const nodes = await inside(async (ctx) => {
     const planted = await plantTree(ctx, tree)
-    // Planted without events: what is kept about organisations is filled from the records.
+    // The tree was inserted without events, so rebuild the projections from the records.
     for (const projection of opened.projections) if (projection.refills === true) await projection.reset(ctx)
     return planted
   })
@@ -154,7 +153,7 @@ export async function createTestApp(
     openBeside,
     async close() {
       try {
-        // On the day to which the test let time pass. The intranet keeps no counters.
+        // Check before the clock is reset, so that the test's last date applies. The intranet has no counters to check.
         if (options.spoilt !== true && options.zone !== 'intranet') await assertProjectionsConsistent(opened)
       } finally {
         setClock(process.env['CLOCK'])

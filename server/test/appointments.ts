@@ -1,4 +1,4 @@
-/** The establishment, appointments and journeys, through real HTTP. */
+/** Drives units, positions, appointments and private travel through the API. */
 import { randomUUID } from 'node:crypto'
 import { putPosition, putUnit } from '#contract/intranet/cadres'
 import { getCase, openCase, takeStep } from '#contract/core/cases'
@@ -8,7 +8,7 @@ import type { Person } from './person.ts'
 
 type Answers = Record<string, unknown>
 
-/** A bureau with a chief and one deputy. @returns both as they are chosen in an answer, and the unit */
+/** Creates a bureau with a chief and a deputy position. @returns the unit id, and both positions as form answers */
 export async function plantBureau(officer: Person, { id: organisationId }: Node, name: string) {
   const unitId = randomUUID()
   await officer.call(putUnit, {
@@ -42,7 +42,7 @@ export async function begin(officer: Person, asked: ReturnType<typeof opening>):
   return asked.params
 }
 
-/** What takes a step, for `call` or `refusal`. */
+/** Builds a step's request, for `call` or `refusal`. */
 export async function stepIn(person: Person, params: Running, step: string, answers: Answers = {}) {
   const { entries } = await person.call(getCase, { params })
   return { params: { ...params, entryId: randomUUID() }, body: { step, answers, seen: entries.length } }
@@ -51,7 +51,7 @@ export async function stepIn(person: Person, params: Running, step: string, answ
 export const take = async (person: Person, running: Running, step: string, answers: Answers = {}) =>
   person.call(takeStep, await stepIn(person, running, step, answers))
 
-/** What is usually answered on that day. */
+/** Default form answers for each step, dated `day`. */
 export const usual = (day: string) => ({
   recommend: { recommendedOn: day, ways: ['TALKS'], asked: 20, recommending: 17 },
   inspect: {

@@ -1,10 +1,10 @@
-/** Votes in an appraisal of secretaries as the phone does, with the phone's own code. */
+/** Votes in an appraisal of secretaries, using the mobile app's own ballot code. */
 import { putMyAppraisalToken } from '#contract/appraisal/appraisals'
 import { boxOfAppraisal, getBox, putBallot } from '#contract/party-life/ballots'
 import { askForToken, sealBallot, tokenOf } from '../../web/mobile/party-life/reviews/secrecy.ts'
 import type { Person } from './person.ts'
 
-/** @param nobody somebody who has not signed in */
+/** Gets a token as `voter` and submits the ballot anonymously. @param nobody a client that is not signed in */
 export async function voteOnSecretaries(
   voter: Person,
   nobody: Person,

@@ -1,4 +1,4 @@
-/** Forms for tests of the 干部任免审批表: a usual one, and one as full as a life gets. */
+/** Test data for the approval form (干部任免审批表): a typical form, and one with the longest realistic content. */
 import sharp from 'sharp'
 import type { ApprovalForm } from '#modules/intranet/cadres'
 
@@ -10,7 +10,7 @@ export const fieldsInOrder = (
   '现任职务 拟任职务 拟免职务 简历 奖惩情况 年度考核结果 任免理由 家庭主要成员及重要社会关系 称谓 姓名 年龄 政治面貌 工作单位及职务 呈报单位 审批机关意见 行政机关任免意见 填表人'
 ).split(' ')
 
-/** The fields that do not follow the one before them in this text. */
+/** Lists the fields that are missing from the text or out of order. */
 export function fieldsAmiss(text: string): string[] {
   let at = 0
   return fieldsInOrder.filter((field) => {

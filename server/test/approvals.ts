@@ -1,8 +1,11 @@
-/** What takes two people, in a test: another person agrees to whatever waits for them, and the act is then done. */
+/** Two-person approval in tests. */
 import { decideAgreement, listAgreements } from '#contract/portal/agreements'
 import type { Person } from './person.ts'
 
-/** @param attempt asks for it, and again afterwards: the same request is the same record once */
+/**
+ * Runs `attempt`. If it needs approval, `other` approves all requests that await them.
+ * @param attempt must be idempotent, because it runs again after the approval
+ */
 export async function withApproval<T>(other: Person, attempt: () => Promise<T>): Promise<T> {
   try {
     return await attempt()

@@ -20,7 +20,7 @@ const groups = ['directory', 'core', 'public-services', 'party-life', 'portal', 
 const moduleFolders = files.flatMap((path) => /^(server\/modules\/[^/]+\/[^/]+)\/index\.ts$/.exec(path)?.[1] ?? [])
 const folderOf = (name: string) => moduleFolders.find((folder) => folder.endsWith(`/${name}`))
 
-/** The part of the house a file stands in; a part with a door is entered only there. */
+/** Returns the component that a file belongs to: a top-level folder, `platform`, `video`, or `#name` for a module. */
 function partOf(path: string): string {
   const [top = '', second = '', , feature = ''] = path.split('/')
   if (top !== 'server') return top
@@ -29,13 +29,13 @@ function partOf(path: string): string {
   return 'server'
 }
 
-/** Passes signed with keys that everybody knows. */
+/** Example passes, signed with published keys. */
 const examplePasses = 'pass/example.ts'
 
-/** They bring the library that checks conditions, which no phone carries. */
+/** The procedure definitions import the library that evaluates conditions, which must stay out of the mobile bundle. */
 const definitions = 'procedures/definitions.ts'
 
-/** Files by which a part may be entered from outside. The contract's files are each a door. */
+/** May other components import this file? Every file of the contract is an entry point. */
 function isDoor(path: string, part: string): boolean {
   if (part === 'rules')
     return ['rules/index.ts', 'rules/intranet/appointment.ts', 'rules/intranet/grades.ts', 'rules/vectors.ts'].includes(path)
@@ -60,31 +60,31 @@ function isDoor(path: string, part: string): boolean {
 const says = ({ from, line, specifier }: Import, why: string) => `${from}:${line} imports ${specifier}: ${why}`
 const isTest = (path: string) => /\.test\.tsx?$/.test(path) || path.startsWith('web/e2e/') || path.startsWith('server/test/')
 
-/** Why this import may not be, or undefined. */
+/** Returns the rule that this import breaks, or undefined. */
 function forbidden(i: Import): string | undefined {
   const from = partOf(i.from)
   if (i.to === undefined) return undefined
-  if (i.to === 'nowhere') return 'nothing is there'
+  if (i.to === 'nowhere') return 'the import cannot be resolved'
   if (i.to.startsWith('node:')) {
     return ['rules', 'procedures', 'pass', 'contract'].includes(from) && !isTest(i.from) && i.from !== 'contract/openapi.ts'
-      ? `${from} does no input or output`
+      ? `${from} must not import Node built-ins, because it does no I/O`
       : undefined
   }
   const to = partOf(i.to)
   if (from === to) return undefined
-  if (i.to === examplePasses && from !== 'bench' && !isTest(i.from)) return 'its keys are published: for tests and measuring only'
-  if (!isDoor(i.to, to)) return `past the door of ${to}`
+  if (i.to === examplePasses && from !== 'bench' && !isTest(i.from)) return 'only tests and benchmarks may use its published keys'
+  if (!isDoor(i.to, to)) return `not an entry point of ${to}; import from its index.ts`
   if (
     isDoor(i.to, to) &&
     ['rules', 'procedures', 'pass', 'witness', 'video', 'contract', 'platform'].includes(to) &&
     !i.specifier.startsWith('#')
   )
-    return `the door of ${to} has a name with #`
+    return `import ${to} by its # alias from package.json`
   return wrongDirection(i, from, to)
 }
 
 function wrongDirection(i: Import, from: string, to: string): string | undefined {
-  if (from === 'rules' || from === 'pass' || from === 'witness') return `${from} imports nothing of the house`
+  if (from === 'rules' || from === 'pass' || from === 'witness') return `${from} must not import other components`
   if (from === 'procedures')
     return to === 'rules' ||
       [
@@ -97,33 +97,35 @@ function wrongDirection(i: Import, from: string, to: string): string | undefined
         '#contract/vocabulary',
       ].includes(i.specifier)
       ? undefined
-      : 'procedures import the rules and the names of roles, matters, national codes, experts’ fields and ratings only'
-  if (from === 'contract') return to === 'rules' || to === 'pass' ? undefined : 'the contract imports neither server nor web'
-  if (from === 'video') return i.specifier === '#contract/video' || isTest(i.from) ? undefined : 'video knows only what it says to pages'
+      : 'procedures may import only rules and the contract files listed in this test'
+  if (from === 'contract') return to === 'rules' || to === 'pass' ? undefined : 'the contract may import only rules and pass'
+  if (from === 'video') return i.specifier === '#contract/video' || isTest(i.from) ? undefined : 'video may import only #contract/video'
   if (from === 'platform') {
     if (isTest(i.from)) return undefined
     return ['#contract/operation', '#contract/roles', '#contract/characters', '#witness', '#video'].includes(i.specifier)
       ? undefined
-      : 'the platform knows only the shape of operations and roles, what a character is, the witness and video'
+      : 'the platform may import only #contract/operation, #contract/roles, #contract/characters, #witness and #video'
   }
   if (from === 'web') {
-    if (i.to === definitions && !isTest(i.from)) return 'the phone is told how things are done, it brings no definitions'
+    if (i.to === definitions && !isTest(i.from)) return 'web must get procedure definitions from the API, not bundle them'
     const allowed = ['contract', 'rules', 'procedures', 'pass'].includes(to) || (to !== 'bench' && i.from.startsWith('web/e2e/'))
-    return allowed ? undefined : 'the web imports contract, rules, procedures, pass and web'
+    return allowed ? undefined : 'web may import only contract, rules, procedures, pass and web'
   }
   if (!from.startsWith('#')) return undefined
   if (to.startsWith('#')) {
     if (isTest(i.from)) return undefined
-    return order.indexOf(to.slice(1)) < order.indexOf(from.slice(1)) ? undefined : `${from} stands before ${to} in server/modules.ts`
+    return order.indexOf(to.slice(1)) < order.indexOf(from.slice(1))
+      ? undefined
+      : `${to} must be listed before ${from} in server/modules.ts`
   }
   if (['rules', 'procedures', 'pass', 'contract', 'platform'].includes(to)) return undefined
   return isTest(i.from) && ['server', 'witness'].includes(to)
     ? undefined
-    : 'a module imports platform, rules, procedures, pass, contract and modules before it'
+    : 'a module may import only platform, rules, procedures, pass, contract and modules listed before it'
 }
 
 describe('the import graph', () => {
-  test('is really read: every module of server/modules.ts, and imports in every part', () => {
+  test('covers every component and every module of server/modules.ts', () => {
     expect(order.length).toBeGreaterThan(0)
     const seen = new Set(imports.map((i) => partOf(i.from)))
     expect([...seen]).toEqual(
@@ -135,7 +137,7 @@ describe('the import graph', () => {
     expect(imports.some((i) => i.to === 'server/platform/index.ts')).toBe(true)
   })
 
-  test('goes through doors, and downwards', () => {
+  test('uses only entry points and follows the dependency direction', () => {
     const wrong = imports.flatMap((i) => {
       const why = forbidden(i)
       return why === undefined ? [] : [says(i, why)]
@@ -143,7 +145,7 @@ describe('the import graph', () => {
     expect(wrong).toEqual([])
   })
 
-  test('has no import from a higher group of modules, but for one counter', () => {
+  test('has no import from a higher module group, with one listed exception', () => {
     const rankOf = (path = '') => groups.findIndex((group) => path.startsWith(`server/modules/${group}/`))
     const upward = imports.filter(({ from, to }) => !isTest(from) && rankOf(from) >= 0 && rankOf(to) > rankOf(from))
     expect(upward.map(({ from, specifier }) => `${from} ${specifier}`)).toEqual([
@@ -151,7 +153,7 @@ describe('the import graph', () => {
     ])
   })
 
-  test('keeps phone, console and screen apart, and the shared part free of them', () => {
+  test('has no imports between mobile, console and screen, or from web/shared into them', () => {
     const appOf = (path = '') => /^web\/(mobile|console|screen|shared)\//.exec(path)?.[1]
     const crossing = imports.filter(
       ({ from, to }) => !isTest(from) && appOf(from) !== undefined && ![undefined, 'shared', appOf(from)].includes(appOf(to)),
@@ -159,21 +161,21 @@ describe('the import graph', () => {
     expect(crossing.map((i) => says(i, 'move it to web/shared'))).toEqual([])
   })
 
-  test('every door named in package.json opens', () => {
+  test('has an existing file for every import alias in package.json', () => {
     const { imports: doors } = JSON.parse(readFileSync(join(projectRoot, 'package.json'), 'utf8')) as { imports: Record<string, string> }
     const closed = Object.entries(doors).filter(([name, path]) => !name.endsWith('/*') && !files.includes(path.slice(2)))
     expect(closed).toEqual([])
   })
 
-  test('has no rings, counting types', () => {
+  test('has no cycles, including type imports', () => {
     expect(findCycles(imports).map((ring) => ring.join(' → '))).toEqual([])
   })
 })
 
-/** Packages that take a processor or wait for another machine. */
+/** Packages that are CPU-heavy or wait for the network. */
 const slow = ['@node-rs/argon2', 'sharp', 'pdfkit', 'exceljs', 'yazl', 'web-push']
 
-test('whatever is slow says that it stands outside transactions, and every test would hear it inside one', () => {
+test('every server file that uses a slow package or fetch calls assertNoTransaction', () => {
   const importing = imports.filter(
     ({ from, to, specifier }) => from.startsWith('server/') && !isTest(from) && to !== 'nowhere' && slow.includes(specifier),
   )
@@ -185,7 +187,7 @@ test('whatever is slow says that it stands outside transactions, and every test 
   expect([...places].filter((path) => !readFileSync(join(projectRoot, path), 'utf8').includes('assertNoTransaction('))).toEqual([])
 })
 
-test('SQL asks the clock of the house what time it is', () => {
+test('SQL reads the time from platform.now(), platform.moment() or platform.today()', () => {
   const asked = filesBelow(projectRoot, 'server')
     .filter((path) => !isTest(path))
     .flatMap((path) =>
@@ -195,7 +197,7 @@ test('SQL asks the clock of the house what time it is', () => {
           /(?<![\w.])(now\(\)|(clock|statement)_timestamp\(\)|current_(date|time))/.test(line) ? [`${path}:${i + 1}`] : [],
         ),
     )
-  // When a migration was applied is told in real time, before there is another clock.
+  // The migration runner records real time, because the platform's clock functions may not exist yet.
   expect(asked.filter((place) => !place.startsWith('server/platform/db/migrate.ts'))).toEqual([])
 })
 
@@ -228,11 +230,11 @@ const fieldWords = new Set(
 )
 const fieldCharacters = /党|支部|会议|党组|书记|组织生活|组织部|签到|民主评议|换届|应到|实到/
 
-/** Words of a text, with `camelCase` and `SNAKE_CASE` taken apart, in lower case. */
+/** Splits a text into lower-case words, including the parts of `camelCase` and `SNAKE_CASE` names. */
 function wordsOf(text: string): string[] {
   return text
-    .replace(/pg_has_role\([^)]*\)/g, '') // PostgreSQL's own word
-    .replace('onGatheringStateChange', '') // WebRTC's
+    .replace(/pg_has_role\([^)]*\)/g, '') // PostgreSQL's 'member' privilege
+    .replace('onGatheringStateChange', '') // a WebRTC term
     .replace(/([a-z0-9])([A-Z])/g, '$1 $2')
     .replace(/([A-Z]+)([A-Z][a-z])/g, '$1 $2')
     .split(/[^A-Za-z]+/)
@@ -240,25 +242,25 @@ function wordsOf(text: string): string[] {
 }
 
 describe('the platform', () => {
-  // Its tests may speak of the field: they try it in the whole house.
+  // Platform tests may use domain terms, because they run the whole app.
   const everything = ['server/platform', 'server/video']
     .flatMap((folder) => filesBelow(projectRoot, folder, new Set(['.ts', '.sql', '.md', '.json', '.html', '.css'])))
     .filter((path) => !isTest(path))
 
-  test('has not one word of the field, comments included', () => {
+  test('contains no domain term, even in comments', () => {
     expect(everything.length).toBeGreaterThan(10)
     const wrong = everything.flatMap((path) =>
       readFileSync(join(projectRoot, path), 'utf8')
         .split('\n')
         .flatMap((line, i) => {
           const word = fieldCharacters.exec(line)?.[0] ?? wordsOf(line).find((w) => fieldWords.has(w))
-          return word === undefined ? [] : [`${path}:${i + 1} says “${word}”`]
+          return word === undefined ? [] : [`${path}:${i + 1} contains the domain term “${word}”`]
         }),
     )
     expect(wrong).toEqual([])
   })
 
-  test('is judged by whole words', () => {
+  test('is searched for domain terms by whole words only', () => {
     const said = (text: string) => wordsOf(text).filter((w) => fieldWords.has(w))
     expect(said('remember, RememberedHierarchy, thirdParty, listMembers, DUTIES, theBranchOf')).toEqual([
       'party',
@@ -276,7 +278,7 @@ const migrations = ['server/platform', ...order.map(folderOf)].flatMap((owner) =
   return all.toSorted().map((file) => `${folder}/${file}`)
 })
 
-test('every table that a migration makes has its place declared, and a distributed one carries its column in the key', () => {
+test('every table in the migrations is declared, and a table declared as distributed has its key column in the primary key', () => {
   const text = migrations.map((file) => readFileSync(join(projectRoot, file), 'utf8').replaceAll(/--.*$/gm, '')).join('\n')
   const dropped = new Set([...text.matchAll(/^drop table (?:if exists )?([\w.]+)/gm)].map(([, name]) => name))
   const made = [...text.matchAll(/^create (?:unlogged )?table ([\w.]+) \(\n([\s\S]*?)^\)/gm)].filter(([, name]) => !dropped.has(name))
@@ -284,17 +286,17 @@ test('every table that a migration makes has its place declared, and a distribut
   expect(made.length).toBeGreaterThan(30)
   const wrong = made.flatMap(([, name = '', columns = '']) => {
     const table = placed.get(name)
-    if (table === undefined) return [`${name} is declared in no tables.ts`]
+    if (table === undefined) return [`${name} is not declared in any tables.ts`]
     const key = /primary key \(([^)]*)\)/.exec(columns)?.[1] ?? /^\s*(\w+).*\bprimary key/m.exec(columns)?.[1] ?? ''
     return table.placement === 'distributed' && !key.split(/,\s*/).includes(table.by)
-      ? [`the key of ${name} does not carry ${table.by}`]
+      ? [`the primary key of ${name} does not include ${table.by}`]
       : []
   })
   expect(wrong).toEqual([])
 })
 
-// Was: a migration that installations had applied was edited, and none of them started again.
-test('a migration that was published stays as it is', () => {
+// An installation refuses to start if a migration that it has applied is edited.
+test('published migrations are unchanged, and new ones are listed in migrations.json', () => {
   const now = migrationChecksums(projectRoot)
   expect(
     published.filter((one) => !now.includes(one)),

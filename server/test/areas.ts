@@ -37,7 +37,7 @@ export async function getNode({ app }: Installation, id: string): Promise<Node> 
 export const readOrganisation = ({ department }: Installation, organisationId: string) =>
   department.call(getOrganisation, { params: { organisationId }, query: {} })
 
-/** The arguments of `putChange` that found a community committee today, unless `more` says otherwise. */
+/** Builds a `putChange` request that creates a community committee today. @param more overrides */
 export function creation(parentId: string, name: string, more: Partial<Creation> = {}) {
   const today = dayOf(new Date())
   const usual = { organisationKind: 'GRASSROOTS_COMMITTEE', sector: 'COMMUNITY' } as const
@@ -48,7 +48,7 @@ export function creation(parentId: string, name: string, more: Partial<Creation>
   }
 }
 
-/** @returns the id of the new organisation */
+/** Creates an organisation. @returns its id */
 export async function found({ department }: Installation, ...args: Parameters<typeof creation>): Promise<string> {
   const request = creation(...args)
   await department.call(putChange, request)

@@ -7,7 +7,7 @@ import type { TestApp } from '#test-app'
 import { type Context, insert, type Node } from '#platform'
 import { modules } from '../modules.ts'
 
-/** All of it is marked by the panel. */
+/** A scheme in which the panel marks every indicator. */
 export const plainScheme: z.output<typeof Scheme> = {
   indicators: [
     { code: '1', parent: null, name: '政治建设', kind: 'RUBRIC', weight: 6000, rubric: [{ from: 0, words: '有待加强' }] },
@@ -17,7 +17,7 @@ export const plainScheme: z.output<typeof Scheme> = {
   caps: { deductions: 1000, bonus: 500 },
 }
 
-/** A published assessment of 2025 with one session, written straight into the tables. @param experts their accounts, the chair first */
+/** Inserts a published assessment for 2025 with one session directly into the tables. @param experts account ids, the chair first */
 export async function plantAssessment(ctx: Context, office: Node, unit: Node, experts: readonly string[], scheme = plainScheme) {
   const { county } = office
   const [assessmentId, sessionId] = [randomUUID(), randomUUID()]
@@ -41,7 +41,7 @@ export const walledTables = modules
   .flatMap(({ name, tables }) => (name === 'assessments' ? tables : []))
   .flatMap(({ table, open }) => (open === undefined ? [table.slice('assessments.'.length)] : []))
 
-/** The walled tables of which the web side is shown a row. @param scope a path; without, nothing is set */
+/** Lists the tables with row-level security in which the web role sees a row. @param scope a path; default: no scope */
 export async function tablesShownIn({ url }: TestApp, scope?: string): Promise<string[]> {
   const options = `-c role=yigongli_app${scope === undefined ? '' : ` -c app.scope=${scope}`}`
   const client = new pg.Client({ connectionString: url, options })

@@ -1,36 +1,37 @@
 /**
- * A thief who holds everything that is kept: copies of the database at different times, its write-ahead log, the platform's log and all keys.
- * Half of the voters gave everybody else one grade and half another; the thief must say who did which. Each way of guessing is tried alone.
+ * Tests ballot secrecy by simulating an attacker with all stored data: database copies from different times, the write-ahead log, the app's
+ * log and all keys. Half of the voters gave all others one grade, and half another. The attacker must guess each voter's grade. Each
+ * strategy is evaluated separately.
  */
 import { createDecipheriv } from 'node:crypto'
 import pg from 'pg'
 import type { Secrets } from '#platform'
 
 export interface Loot {
-  /** Superuser connections to copies of the database, which the thief may break; older first. */
+  /** Superuser URLs of database copies, oldest first. The analysis may corrupt them. */
   copies: readonly string[]
-  /** A superuser connection to the server, where its write-ahead log begins for this thief, and the database it is about. */
+  /** A superuser URL of the server, the write-ahead log position to read from, and the database's name. */
   server: { url: string; since: string; database: string }
-  /** What the platform wrote to its log. */
+  /** The app's log output. */
   log: string
   keys: Secrets
-  /** Everybody who voted, by the id of their record, branch by branch. */
+  /** Member ids of all voters, grouped by branch. */
   branches: readonly (readonly string[])[]
-  /** The two grades as numbers, as they stand on a ballot and in a tally. */
+  /** The two grades: the name used in tallies and the number used on ballots. */
   grades: readonly [name: string, number: number][]
-  /** Some voters who told the thief which grade they gave. */
+  /** Voters who revealed their grade to the attacker. */
   accomplices: ReadonlyMap<string, string>
 }
 
-/** By voter, the grade the thief says they gave. */
+/** The guessed grade for each voter. */
 export type Guess = Map<string, string>
 
-/** Something written by one transaction: whom it names, and what the keys open of it. */
+/** A row or log record of one transaction, with the people it mentions and the texts that the keys decrypt. */
 interface Trace {
   copy: number
   place: string
   transaction: number
-  /** Where on the disk. */
+  /** Physical position on disk. */
   order: number
   people: string[]
   texts: string[]
@@ -41,12 +42,13 @@ interface Trace {
 const id = /[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/g
 
 export interface Robbery {
-  /** What each way of guessing says. */
+  /** The guesses of each strategy. */
   guesses: Map<string, Guess>
-  /** How much the keys opened. */
+  /** Number of values that were decrypted. */
   opened: number
 }
 
+/** Runs every guessing strategy on the data. */
 export async function rob(loot: Loot): Promise<Robbery> {
   const traces: Trace[] = []
   const names = new Map(loot.branches.flat().map((voter) => [voter, voter]))
@@ -66,7 +68,7 @@ export async function rob(loot: Loot): Promise<Robbery> {
   return { guesses, opened: keys.opened }
 }
 
-/** Keys of the file, and every key that was sealed with them. */
+/** The keys from the key file, plus every key found in decrypted values. */
 class KeyRing {
   readonly #secrets: Secrets
   readonly #found = new Set<string>()
@@ -100,7 +102,7 @@ class KeyRing {
   }
 }
 
-/** Reads every row of a copy, those too that were changed or deleted: they are brought back to life where they lie. */
+/** Reads every row of a database copy, including updated and deleted row versions, which `pg_surgery` makes visible again. */
 async function readCopy(url: string, copy: number, names: Map<string, string>, keys: KeyRing): Promise<Trace[]> {
   const client = new pg.Client({ connectionString: url })
   await client.connect()
@@ -147,7 +149,9 @@ function traceOf(
   return { copy, place, transaction: Number(transaction), order: block * 1000 + line, people, texts, length: text.length, tallies }
 }
 
-/** What the write-ahead log still holds of each transaction, whatever became of it. Nothing before PostgreSQL 16, which cannot take it apart. */
+/**
+ * Reads the write-ahead log of committed and aborted transactions. Returns nothing before PostgreSQL 16, which added the needed function.
+ */
 async function readLog({ server }: Loot, names: ReadonlyMap<string, string>, keys: KeyRing): Promise<Trace[]> {
   const client = new pg.Client({ connectionString: server.url })
   await client.connect()
@@ -172,7 +176,7 @@ async function readLog({ server }: Loot, names: ReadonlyMap<string, string>, key
           const person = bytes.get(text.slice(at, at + 16))
           if (person !== undefined) people.add(person)
         }
-        // Whatever the key file sealed begins with the number of its key.
+        // An encrypted value starts with its key version.
         if (data[at] !== 1) continue
         for (const length of lengthsBefore(data, at)) texts.push(...[keys.open(data.subarray(at, at + length)) ?? []].flat())
       }
@@ -192,7 +196,7 @@ async function readLog({ server }: Loot, names: ReadonlyMap<string, string>, key
   }
 }
 
-/** How long a value that begins here is, by the one or four bytes that PostgreSQL writes before it. */
+/** Possible lengths of a value at this offset, from the one-byte or four-byte header that PostgreSQL writes before it. */
 function lengthsBefore(data: Buffer, at: number): number[] {
   const short = data[at - 1] ?? 0
   const long = at < 4 ? 0 : data.readUInt32LE(at - 4)
@@ -202,12 +206,12 @@ function lengthsBefore(data: Buffer, at: number): number[] {
 }
 
 interface Ballot {
-  /** By member, the grade as it stands on the ballot. */
+  /** The grade on the ballot, by member id. */
   rows: Map<string, unknown>
   grade: string
 }
 
-/** Something opened that gives grades to members, whatever its shape. */
+/** Parses a decrypted text as a ballot: any JSON object or list of pairs that maps members to grades. */
 function ballotIn(text: string, { branches, grades }: Loot): Ballot[] {
   let rows: Map<string, unknown>
   try {
@@ -225,7 +229,7 @@ const times = (rows: ReadonlyMap<string, unknown>, grade: number) => [...rows.va
 
 type Found = Ballot & { trace: Trace }
 
-/** Who is named by what was written in the same transaction as the ballot? */
+/** Guesses the voter from the person mentioned in the ballot's transaction. */
 function bySameTransaction(traces: readonly Trace[], ballots: readonly Found[]): Guess {
   const together = Map.groupBy(traces, (trace) => trace.transaction)
   return new Map(
@@ -237,7 +241,7 @@ function bySameTransaction(traces: readonly Trace[], ballots: readonly Found[]):
   )
 }
 
-/** Nobody rates themselves: who is the one that a ballot says nothing of? */
+/** Guesses the voter from the member missing on the ballot, since voters do not rate themselves. */
 function byOmission(ballots: readonly Found[], { branches }: Loot): Guess {
   return new Map(
     ballots.flatMap(({ rows, grade }): [string, string][] => {
@@ -247,7 +251,7 @@ function byOmission(ballots: readonly Found[], { branches }: Loot): Guess {
   )
 }
 
-/** The first ballot belongs to the first who voted, and so on. */
+/** Matches ballots to voters by write order. */
 function byOrder(traces: readonly Trace[], ballots: readonly Found[]): Guess {
   const inOrder = <T extends { transaction: number; order: number }>(list: readonly T[]) =>
     list.toSorted((a, b) => a.transaction - b.transaction || a.order - b.order)
@@ -264,7 +268,7 @@ function byOrder(traces: readonly Trace[], ballots: readonly Found[]): Guess {
   )
 }
 
-/** Who gave everybody else a grade has one vote of it less than the others. */
+/** Guesses from tallies: a voter who gave all others a grade receives one vote fewer of that grade. */
 function byTallies(traces: readonly Trace[], { branches, grades }: Loot): Guess {
   const tallies = new Map(traces.flatMap(({ tallies: found }) => (found === undefined ? [] : [[found.memberId, found.votes] as const])))
   const guessed: Guess = new Map()
@@ -277,7 +281,7 @@ function byTallies(traces: readonly Trace[], { branches, grades }: Loot): Guess 
   return guessed
 }
 
-/** Between two tallies of the same member some people voted: they gave what was added. */
+/** Attributes the difference between two versions of a member's tally to the people who voted in between. */
 function byDifferences(traces: readonly Trace[], { grades }: Loot): Guess {
   const guessed: Guess = new Map()
   const counted = traces.filter(({ tallies }) => tallies !== undefined)
@@ -297,7 +301,7 @@ function byDifferences(traces: readonly Trace[], { grades }: Loot): Guess {
   return guessed
 }
 
-/** A line that names somebody and a grade. */
+/** Guesses from log lines that mention both a voter and a grade. */
 function byLines({ log, grades }: Loot, names: ReadonlyMap<string, string>): Guess {
   const guessed: Guess = new Map()
   for (const line of log.split('\n')) {
@@ -311,8 +315,8 @@ function byLines({ log, grades }: Loot, names: ReadonlyMap<string, string>): Gue
 }
 
 /**
- * Whatever is there to be measured of somebody's traces: how many, how long, how far from those of the voter before, in what order. The
- * measure that tells the accomplices apart best is taken for all others.
+ * Measures each voter's traces: count, length, position and distance from the previous voter's. The measure that best separates the
+ * accomplices by grade is applied to all other voters.
  */
 function byLikeness(traces: readonly Trace[], { branches, grades, accomplices }: Loot): Guess {
   const voters = branches.flat()

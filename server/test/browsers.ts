@@ -1,7 +1,8 @@
 /**
- * A gate of `npm run check`: pages use only what the oldest browsers know (web/browsers.ts). MDN's data say since when browsers have a thing, and
- * TypeScript whether a name in the code means it. Allowed besides: what the polyfills of that page bring, and what its file asks for first
- * (`'share' in navigator`, `navigator.vibrate?.()`). Packages are not read; stories told in an old browser speak for them.
+ * Static check in `npm run check`: pages use only APIs that the oldest supported browsers have (web/browsers.ts). MDN's data gives the
+ * first version with each API, and TypeScript tells whether an identifier refers to it. An API is also allowed if the page has a polyfill,
+ * or if the file detects the feature (`'share' in navigator`, `navigator.vibrate?.()`). Packages are not checked; end-to-end tests in an
+ * old browser cover them.
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -21,7 +22,7 @@ const browsers = [
   ['safari_ios', oldest.safari],
 ] as const
 
-/** Which of the oldest browsers have nothing of it yet, and since when newer ones do; empty when all have. */
+/** Names each browser whose oldest supported version lacks the API, with the first version that has it. Empty if none lacks it. */
 function lateIn({ __compat: said }: Identifier): string {
   return browsers
     .map(([browser, floor]) => {
@@ -35,7 +36,7 @@ function lateIn({ __compat: said }: Identifier): string {
     .join(', ')
 }
 
-/** Of each part of the platform, `Array.toSorted` or `structuredClone`, where it is late. */
+/** The support gaps of each API, such as `Array.toSorted` or `structuredClone`. */
 const late = new Map<string, string>()
 const { Intl: intl = {}, ...builtins } = data.javascript.builtins as Record<string, Identifier>
 for (const [owner, members] of Object.entries({ ...data.api, ...builtins, ...intl })) {
@@ -48,7 +49,7 @@ for (const [owner, members] of Object.entries({ ...data.api, ...builtins, ...int
 const nameOf = (part: string) => part.slice(part.indexOf('.') + 1)
 const suspicious = new Set([...late].flatMap(([part, where]) => (where === '' ? [] : nameOf(part))))
 
-/** Where a part is late. What is declared for several owners at once, as TypeScript does it, is as old as with the first of them. */
+/** Looks up an API's support gaps. If TypeScript declares it on a shared interface, support on any owner is enough. */
 function whereLate(owner: string, name: string): string {
   const exact = late.get(owner === '' ? name : `${owner}.${name}`)
   if (exact !== undefined || owner === '') return exact ?? ''
@@ -56,7 +57,7 @@ function whereLate(owner: string, name: string): string {
   return others.includes('') ? '' : (others[0] ?? '')
 }
 
-/** What reaches a browser that begins with this file, and the polyfills among it. */
+/** Collects the files and polyfills that an entry point imports, directly or indirectly. */
 function reachedFrom(start: string): { files: Set<string>; brought: Set<string> } {
   const files = new Set([start])
   const brought = new Set<string>()
@@ -74,7 +75,7 @@ const typescript = new API({ cwd: projectRoot })
 const [project] = typescript.updateSnapshot({ openProjects: [join(projectRoot, 'tsconfig.json')] }).getProjects()
 if (project === undefined) throw new Error('tsconfig.json was not read')
 
-/** What a file uses that is late somewhere and that it does not ask for first: the part, its line, and where it is late. */
+/** Lists the unsupported APIs that a file uses without feature detection, with their lines and support gaps. */
 function lateParts(file: string): { part: string; line: number; where: string }[] {
   const path = join(projectRoot, file)
   const text = readFileSync(path, 'utf8')
@@ -117,7 +118,7 @@ for (const file of ['README.md', 'README.zh-CN.md']) {
 if (wrong.size > 0) {
   console.log([...wrong].sort().join('\n'))
   console.log(
-    'The oldest browsers (web/browsers.ts) do not know this. Write it in another way, ask for it first, or add it to web/shared/polyfills.ts.',
+    'The oldest browsers (web/browsers.ts) lack these APIs. Avoid them, use feature detection, or add them to web/shared/polyfills.ts.',
   )
   process.exitCode = 1
 }

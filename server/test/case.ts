@@ -1,10 +1,10 @@
-/** A case of an organisation that has a paper and a file, without the offices of a province. */
+/** Creates an organisation's case with a generated document and an attachment. It needs no seeded agencies. */
 import { randomUUID } from 'node:crypto'
 import { openWithPast } from '#modules/core/cases'
 import { type Context, type Node, type Services, sql } from '#platform'
 import { addDays, dayOf } from '#rules'
 
-/** @returns its id, and that of the step that gave the paper */
+/** @returns the ids of the case and of the entry that produced the document */
 export async function plantCase(
   ctx: Context,
   services: Services,
@@ -39,7 +39,7 @@ export async function plantCase(
   return { caseId, entryId }
 }
 
-/** The same case can be opened where a report is asked for. */
+/** Adds a report row for the case, so that report operations also find it. */
 export const plantReport = (ctx: Context, caseId: string): Promise<unknown> =>
   ctx.query(sql`
     insert into reports.report (county, id, number, area_code, category, ownership, source, words, address, made_at, moved_at, state, is_open, entries)

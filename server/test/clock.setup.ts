@@ -1,4 +1,4 @@
-/** Before the tests of a file: `npm run test:days` lets each of them begin at the same moment of another day. */
+/** Sets the clock from `CLOCK` before each test file, so that `npm run test:days` starts every file at the same time on another date. */
 import { setClock } from '#platform'
 
 setClock(process.env['CLOCK'])

@@ -1,4 +1,7 @@
-/** A counter's computer in a test: the console's own numbers, acts and exchange over a store in memory, on a line to the real platform that breaks. */
+/**
+ * Simulates a counter's computer: the console's own numbering and sync code, with an in-memory store and an unreliable connection to the
+ * real app.
+ */
 import { openCase, takeStep } from '#contract/core/cases'
 import { putLease } from '#contract/core/counter'
 import type { Operation, ReturnsOf } from '#contract/operation'
@@ -10,11 +13,11 @@ import { type Application, type Opening, openingOf, stepOf } from '../../web/con
 import { actFor, Sights } from '../../web/shared/offline/command.ts'
 import { Away, send, type Store, type Told, type Waiting } from '../../web/shared/offline/exchange.ts'
 
-/** What becomes of each request in turn; after the last the line is fine. */
+/** The outcome of each request, in order. Later requests succeed. */
 export type Line = readonly ('fine' | 'request lost' | 'answer lost')[]
 
 const unused = (): never => {
-  throw new Error('a counter in a test keeps no shelf')
+  throw new Error('the test counter has no offline cache')
 }
 
 export class CounterDevice implements Store, Drawer {
@@ -54,7 +57,7 @@ export class CounterDevice implements Store, Drawer {
     return Promise.resolve()
   }
 
-  /** Whatever its two tabs held in memory is gone. */
+  /** Simulates a page reload: both tabs lose their in-memory state. */
   reload(): void {
     this.#tabs = [new Numbers(this, this.#officeId), new Numbers(this, this.#officeId)]
   }
@@ -63,7 +66,7 @@ export class CounterDevice implements Store, Drawer {
     this.#backup = structuredClone(this.#kept)
   }
 
-  /** The browser is put back as it was: numbers that were given out are there again, and so are acts that have arrived. */
+  /** Restores the browser's backup. Numbers that were already used and commands that were already delivered reappear. */
   restore(): void {
     const { words, outbox } = structuredClone(this.#backup)
     this.#kept = { words, outbox: [...outbox, ...this.#kept.outbox.filter(({ id }) => !outbox.some((act) => act.id === id))] }
@@ -86,7 +89,7 @@ export class CounterDevice implements Store, Drawer {
     return opening
   }
 
-  /** The power fails between drawing a number and writing the case down. */
+  /** Simulates a power cut between taking a number and saving the case. */
   async fail(): Promise<void> {
     await this.#tab(0).take()
     this.reload()
@@ -94,7 +97,7 @@ export class CounterDevice implements Store, Drawer {
 
   step = (opening: Opening, step: string, seen: number): Promise<Waiting> => this.#do(takeStep, stepOf(opening, step, {}, seen))
 
-  /** Sends what waits and leases numbers, as far as the line holds. @param count numbers of a lease, and how many it wants to have */
+  /** Sends the outbox and leases numbers until a request is lost. @param count size of a lease, and of the wanted stock of numbers */
   async connect(line: Line = [], tab = 0, count = 2): Promise<void> {
     const fates = [...line]
     const over = async <O extends Operation>(operation: O, asked: object): Promise<ReturnsOf<O>> => {

@@ -1,6 +1,6 @@
 /**
- * A history of three counters over four days across the end of a month, and what must hold when all have been heard again. Several are lived side by side,
- * day by day, since the house has one clock.
+ * Simulates one random history of three counters over four days around a month's end, and checks the invariants after all have synced.
+ * Several histories run together, day by day, because the app has one clock.
  */
 import fc from 'fast-check'
 import { expect } from 'vitest'
@@ -28,14 +28,14 @@ const event = fc.oneof(
 )
 export const history = fc.record({
   events: fc.array(event, { minLength: 3, maxLength: 6 }),
-  /** Hours by which the clock of each is behind. */
+  /** Hours by which each counter's clock is behind. */
   behind: fc.array(fc.constantFrom(0, 0, 30, -50), { minLength: 3, maxLength: 3 }),
 })
 type Told = typeof history extends fc.Arbitrary<infer H> ? H : never
 
 let people = 0
 
-/** Somebody under 60 whom nobody can be. */
+/** Creates a person under 60 with an identity number that no real person has. */
 export function somebody(phone = '') {
   people += 1
   const digits = `530000${addDays('1990-01-01', Math.floor(people / 1000)).replaceAll('-', '')}${String(people % 1000).padStart(3, '0')}`
@@ -49,21 +49,21 @@ export const subsidy = (person: object, areaCode: string, account = '62300000000
   answers: { person, kinds: ['CARE'], grade: '1', account },
 })
 
-/** What was seen in all histories, so that none of it is only believed to happen. */
+/** Counts across all histories, to show that each situation really occurs. */
 export const seen = { receipts: 0, joined: 0, withoutNumber: 0, ofLastMonth: 0, numberTwice: 0, issued: 0 }
 
-/** Every number that was given out in any history. */
+/** Every case number issued in any history. */
 const givenOut = new Set<string>()
 
-/** Each asks from a network of their own: one network is answered only so often. */
+/** A separate IP address for each applicant, to stay within the rate limit per network. */
 const homeOf = (n: number): string => `10.${(n >> 8) & 255}.${n & 255}.1`
 
-/** A receipt that went home. */
+/** A receipt given to an applicant. */
 interface Paper extends Opening {
   on: string
-  /** The same for the same application. What an office of another county takes is joined only with what it took itself. */
+  /** Equal for duplicate applications. An office in another county merges only applications that it received itself. */
   same: string
-  /** Its counter was restored before, and cannot know which numbers it gave out. */
+  /** The counter was restored from a backup earlier, so it may reuse numbers. */
   restored: boolean
 }
 
@@ -72,10 +72,10 @@ export class History {
   readonly #counters: { device: CounterDevice; area: string; isAbroad: boolean; restored: boolean }[]
   readonly #people = [somebody(), somebody()]
   readonly #papers: Paper[] = []
-  /** Steps on the spot, by the id of their act. */
+  /** Receipts of applications granted on the spot, by offline command id. */
   readonly #issued = new Map<string, Paper>()
 
-  /** @param desks three, each with the place where those who come there live; the first is that township's own and issues on the spot */
+  /** @param desks three desks, each with its applicants' area; the first belongs to their township and issues on the spot */
   constructor(told: Told, desks: readonly (Desk & { area: string; isAbroad?: boolean })[]) {
     this.#told = told
     this.#counters = desks.map(({ person, organisationId, area, isAbroad = false }, n) => ({
@@ -88,7 +88,7 @@ export class History {
 
   async #take(at: number, { who, what }: { who: number; what: number }, tab = 0): Promise<void> {
     const [here, person] = [this.#counters[at], this.#people[who]]
-    if (here === undefined || person === undefined) throw new Error('nobody is here')
+    if (here === undefined || person === undefined) throw new Error('no such counter or applicant')
     const card = { procedure: 'senior-card', version: 1, areaCode: here.area, answers: { person } }
     const opening = await here.device.take(what === 2 ? card : subsidy(person, here.area, `623000000000123${what}`), tab)
     const paper = { ...opening, on: dayOf(new Date()), same: `${who} ${what} ${here.isAbroad}`, restored: here.restored }
@@ -96,14 +96,14 @@ export class History {
     if (what === 2 && at === 0) this.#issued.set((await here.device.step(opening, 'issue', 2)).id, paper)
   }
 
-  /** @param today 0 is the first day, on whose morning the counters that will serve somebody have a network */
+  /** Runs one day's events. @param today day index; on the morning of day 0, counters that will take applications are online */
   async live(today: number): Promise<void> {
     const { events } = this.#told
     for (const [n, { device }] of this.#counters.entries())
       if (today === 0 && events.some((each) => each.counter === n && 'taken' in each)) await device.connect()
     for (const each of events.filter((one) => one.day === today)) {
       const here = this.#counters[each.counter]
-      if (here === undefined) throw new Error('nobody is here')
+      if (here === undefined) throw new Error('no such counter or applicant')
       const { device } = here
       if (each.kind === 'take') await this.#take(each.counter, each.taken)
       if (each.kind === 'take in two tabs')
@@ -120,7 +120,7 @@ export class History {
     }
   }
 
-  /** All three have a network at once. */
+  /** Syncs all three counters concurrently, then checks the invariants. */
   async end(testApp: TestApp): Promise<void> {
     await Promise.all(
       this.#counters.map(async ({ device }) => {
@@ -150,11 +150,11 @@ export class History {
     const reached = new Set<string>()
     for (const paper of this.#papers) {
       const { params, body, on, same } = paper
-      // Whoever got no number is told the one under which it arrived.
+      // An application taken without a number gets one when it reaches the server.
       const number = body.number ?? [...slips, ...cases].find(({ id }) => id === params.caseId)?.number ?? ''
       const whole = await testApp.stranger.call(followCase, { params: { number }, secret: body.secret ?? '', from: homeOf(seen.receipts) })
       const { person, account } = body.answers as { person: { name: string }; account?: string }
-      expect(whole.entries[0]?.answers, 'the receipt leads to what was applied for').toMatchObject({
+      expect(whole.entries[0]?.answers, 'the receipt opens the right application').toMatchObject({
         person: { name: person.name },
         ...(account === undefined ? {} : { account: `****${account.slice(-4)}` }),
       })
@@ -179,7 +179,7 @@ function count({ body: { number }, on, restored }: Paper): void {
   seen.receipts += 1
   if (number === undefined) return void (seen.withoutNumber += 1)
   if (number.slice(8, 10) !== on.slice(5, 7)) seen.ofLastMonth += 1
-  expect(givenOut.has(number) && !restored, `${number} given out twice`).toBe(false)
+  expect(givenOut.has(number) && !restored, `${number} was issued twice`).toBe(false)
   if (givenOut.has(number)) seen.numberTwice += 1
   givenOut.add(number)
 }

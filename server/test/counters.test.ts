@@ -1,6 +1,9 @@
 /**
- * Counters without a network: nothing is lost, nothing is there twice, no number is given out twice (docs/adr/0027). `npm run bench:counters` lives 10,000
- * histories. Seen to fail: without the lock between tabs, with leases that overlap, without joining, without slips, and with the day of arrival.
+ * Offline counters lose no application, create no duplicate and issue no number twice (docs/adr/0027). `npm run bench:counters` runs 10,000
+ * histories.
+ *
+ * These tests fail without the lock between tabs, with overlapping leases, without merging of duplicates, without slips, or if a case is
+ * dated by its arrival at the server.
  */
 import { randomUUID } from 'node:crypto'
 import fc from 'fast-check'
@@ -25,7 +28,7 @@ let centre: Desk
 let station: Desk
 
 beforeAll(async () => {
-  // Following 10,000 histories with every projection would take longer than living them.
+  // Updating every projection for 10,000 histories would take longer than the simulation itself.
   testApp = await createTestApp(undefined, histories > 1000 ? { spoilt: true } : {})
   await fillOffices(testApp)
   centre = await deskAt(testApp, '罗窗口', town)
@@ -50,13 +53,13 @@ async function phoneOf({ accountId }: Person): Promise<string> {
   return testApp.app.services.secrets.open(sealed)
 }
 
-test('a number that a case bears is not drawn again', async () => {
+test('a case number that is in use is not drawn again', async () => {
   const { number, county, openedOn } = await opens(centre, subsidy(somebody(), village))
   const draws = [Number(number.slice(10)), 7]
   expect(await testApp.inside((ctx) => drawNumber(ctx, county, openedOn, () => draws.shift() ?? 0))).toBe(`${number.slice(0, 10)}0000007`)
 })
 
-test('a lease that is asked for again is the same, and its numbers are good at its own office alone', async () => {
+test('a repeated lease request returns the same range, and its numbers are valid only at the leasing office', async () => {
   const asked = leasing(centre)
   const { first } = await centre.person.call(putLease, asked)
   expect(await centre.person.call(putLease, asked)).toEqual({ first, count: 5 })
@@ -64,12 +67,12 @@ test('a lease that is asked for again is the same, and its numbers are good at i
     (await desk.person.refusal(contract.openCase, opening(desk, subsidy(somebody(), village), { number }))).fields[0]?.path
   expect(await refusal(station, first)).toBe('body.number')
   expect(await refusal(centre, String(BigInt(first) + 5n))).toBe('body.number')
-  // Nothing was taken before its number was there.
+  // A case cannot be dated before its number was leased.
   const whole = await opens(centre, subsidy(somebody(), village), { number: first, deviceAt: daysAgo(3).toISOString() })
   expect(whole).toMatchObject({ number: first, openedOn: dayOf(new Date()) })
 })
 
-test('a case counts from the day it was taken, 14 days back at most; only what is done on the spot does too', async () => {
+test('a case is dated by the counter, at most 14 days back; only steps taken on the spot are backdated with it', async () => {
   const taken = (ago: number) => opens(centre, subsidy(somebody(), village), { deviceAt: daysAgo(ago).toISOString() })
   const [early, fresh] = [await taken(400), await taken(-3)]
   expect([early.openedOn, fresh.openedOn]).toEqual([dayOf(daysAgo(14)), dayOf(new Date())])
@@ -82,7 +85,7 @@ test('a case counts from the day it was taken, 14 days back at most; only what i
   expect([await accepted(5), await accepted(2)]).toEqual([dayOf(daysAgo(5)), dayOf(new Date())])
 })
 
-test('the same application at a second station is the first case: its clerk is told, and finds it by the number on their receipt', async () => {
+test('a duplicate application at a second station is merged; its clerk is informed and finds the case by the receipt number', async () => {
   const application = subsidy(somebody(), village)
   const first = await opens(centre, application)
   const device = new CounterDevice(station.person, station.organisationId)
@@ -97,7 +100,7 @@ test('the same application at a second station is the first case: its clerk is t
   expect(items.map(({ id }) => id)).toEqual([first.id])
 })
 
-test('telephone and counter are one case where the telephone is their own; a stranger with their identity number neither reads nor stops it', async () => {
+test('mobile and counter applications merge if the phone is the applicant’s; another user of the identity number cannot read or block the case', async () => {
   const [resident, stranger] = [await testApp.signIn('MEMBER', '甲村党支部'), await testApp.signIn('MEMBER', '乙村党支部')]
   const phone = await phoneOf(resident)
   const [before, after, stolen] = [0, 1, 2].map(() => subsidy(somebody(phone), village)) as [Application, Application, Application]
@@ -110,7 +113,7 @@ test('telephone and counter are one case where the telephone is their own; a str
   expect(await opens(station, stolen)).toMatchObject({ alike: [theirs.number] })
 })
 
-/** Histories that share their days and their clerks. */
+/** Number of histories that share their days and clerks. */
 const wave = 100
 const sideBySide = 8
 
@@ -129,7 +132,7 @@ test(`${histories} histories of three counters converge (SEED=${seed})`, { timeo
   for (let from = 0; from < histories; from += wave) {
     const morning = (day: number) => setClock(`${addDays(nextMonth, day - 2)}T10:00:00+08:00`)
     morning(0)
-    // In every other wave the third lies in another county than those who come there.
+    // In every other batch, the third counter is outside its applicants' county.
     const isAbroad = from % (2 * wave) === 0
     const desks = [
       { ...(await deskAt(testApp, '罗窗口', town)), area: village },

@@ -1,8 +1,8 @@
-/** Databases of the test server, by name. */
+/** Creates and copies databases on the test server. */
 import { setTimeout as pause } from 'node:timers/promises'
 import pg from 'pg'
 
-/** The same server and user, another database. */
+/** Returns the URL of another database with the same server and user. */
 export function databaseUrl(url: string, name: string): string {
   const other = new URL(url)
   other.pathname = `/${name}`
@@ -19,15 +19,15 @@ async function connected(url: string, work: (client: pg.Client) => Promise<unkno
   }
 }
 
-/** A database is copied as files: fifteen times quicker than row by row through the log, where nothing has to survive a power cut. */
+/** Copying a database's files is fifteen times faster than copying through the write-ahead log, on a server with durability turned off. */
 export const asFiles = 'strategy file_copy'
 
-/** Runs one statement outside a transaction, as `create database` wants it. */
+/** Runs one statement outside a transaction, as `create database` requires. */
 export const onServer = (url: string, statement: string): Promise<void> => connected(url, (client) => client.query(statement))
 
 /**
- * Copies a database as it lies on the disk, with what was changed and deleted in it. Whoever is connected is sent away and comes back.
- * @returns where the copy is
+ * Copies a database's files, including updated and deleted row versions. Ends its open connections first.
+ * @returns the URL of the copy
  */
 export async function copyDatabase(url: string, name: string): Promise<string> {
   const from = new URL(url).pathname.slice(1)
@@ -38,7 +38,7 @@ export async function copyDatabase(url: string, name: string): Promise<string> {
       await client.query(others, [from])
       copied = await client.query(`create database ${name} template ${from} ${asFiles}`).then(
         () => true,
-        // Somebody was back at once.
+        // 55006: a client has already reconnected, so try again.
         (error: { code?: string }) => {
           if (error.code !== '55006') throw error
           return false
@@ -49,7 +49,7 @@ export async function copyDatabase(url: string, name: string): Promise<string> {
   return databaseUrl(url, name)
 }
 
-/** Waits until everything open now has ended, in other databases of the server too: what follows the order of commits does not pass it. */
+/** Waits for all currently open transactions in any database of the server, because they block projections and audit uploads. */
 export const othersEnded = (url: string): Promise<void> =>
   connected(url, async (client) => {
     const { rows } = await client.query<{ now: string }>('select pg_current_xact_id()::text as now')

@@ -1,4 +1,4 @@
-/** The dictionary says what the database is, and every table and every column that is not obvious explains itself. */
+/** The data dictionary matches the database, and every table and non-obvious column has a comment. */
 import { readFile } from 'node:fs/promises'
 import pg from 'pg'
 import { expect, test } from 'vitest'
@@ -18,14 +18,11 @@ async function tables(): Promise<Table[]> {
   }
 }
 
-/**
- * Names that say what they are wherever they stand; the glossary has the words. Anything else needs a sentence of its own.
- * Seen to fail when a comment was taken from members.member, from its column `contact`, and when the file was edited by hand.
- */
+/** Column names that mean the same in every table (see the glossary). Any other column needs a comment. */
 const obvious =
   /^(id|county|path|name|title|kind|state|mode|place|at|note|reason|version|comment|seq|sector|units|minutes|agenda|speeches|resolutions|body|href|count|type|role|gender|ethnicity|born_on|education|work|landline|address|stage|membership|contact|mobility|capacity|data|hash|bytes|story|post|present|expected|members|branches|period|what|number|county|eligible|need|sentence|digest|muted|purpose|operation)$|_(id|ids|name|at|on|day|hash|start|end|reason|note|masked|sealed|by|type|version|from|to|kind|code|until|situation|no|phone|role)$|^(valid_from|valid_to|short_name|pinyin|initials|children|below|level|full_members|full_name)$|meetings$|reviews$|lectures$|days$|^duties_|^counts?_/
 
-test('every table has a comment, and every column that is not obvious', async () => {
+test('every table and every non-obvious column has a comment', async () => {
   const all = await tables()
   expect(all.length).toBeGreaterThan(30)
   expect(all.filter((table) => table.comment === null).map((table) => table.name)).toEqual([])
@@ -35,7 +32,7 @@ test('every table has a comment, and every column that is not obvious', async ()
   expect(silent).toEqual([])
 })
 
-test('docs/data-dictionary.md is what the generator writes', async () => {
+test('docs/data-dictionary.md is up to date', async () => {
   expect(await readFile(dictionaryFile, 'utf8')).toBe(write(await tables()))
 })
 

@@ -27,7 +27,7 @@ export interface Table {
   columns: Column[]
 }
 
-/** All tables of the house, in the order of the modules, with their columns in their order. */
+/** Reads all tables of the app in module order, each with its columns in order. */
 export async function readTables(client: pg.Client): Promise<Table[]> {
   const { rows } = await client.query<{ table: string; table_comment: string | null } & Column>(
     `select c.oid::regclass::text as table, obj_description(c.oid) as table_comment, a.attname as name, format_type(a.atttypid, a.atttypmod) as type,
@@ -75,8 +75,8 @@ export function write(tables: readonly Table[]): string {
     'Generated from the comments in the migrations by `npm run generate`; do not edit.',
     '',
     'A column without a description is explained in docs/glossary.md: `id` and `…_id` are identifiers, `county` is the six-digit code of the county',
-    'and the distribution key, `version` counts changes. A table with a master is written in that zone and copied to the other; of all others each',
-    'zone has its own rows.',
+    'and `version` counts changes. A table with a master is written in that zone and copied to the other; of all others each',
+    'zone has its own rows. The placement (reference, distributed or local) is only a declaration: each zone has one database.',
     '',
     sections.join('\n\n'),
     '',

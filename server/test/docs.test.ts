@@ -1,4 +1,4 @@
-/** The readable documentation says everything the OpenAPI document says, by itself and without a script. */
+/** The HTML API documentation covers the whole OpenAPI document and needs no scripts or external resources. */
 import { fastify } from 'fastify'
 import { expect, test } from 'vitest'
 import { operations } from '#contract'
@@ -8,12 +8,12 @@ import { addDocs } from '#platform'
 const app = fastify()
 addDocs(app, readOpenapi())
 
-test('the document is served as it is committed', async () => {
+test('/api/openapi.json serves the committed document', async () => {
   const answer = await app.inject('/api/openapi.json')
   expect(answer.json()).toEqual(readOpenapi())
 })
 
-test('the page names every operation with its address, and every link on it leads somewhere', async () => {
+test('the page lists every operation with its path and has no broken links', async () => {
   const { body, headers } = await app.inject('/api/docs')
   expect(headers['content-type']).toBe('text/html; charset=utf-8')
   for (const { id, summary, path, root } of operations) {
@@ -26,14 +26,14 @@ test('the page names every operation with its address, and every link on it lead
   expect(dangling).toEqual([])
 })
 
-test('the page runs no script and fetches nothing from elsewhere', async () => {
+test('the page has no scripts or external resources', async () => {
   const { body, headers } = await app.inject('/api/docs')
   expect(body).not.toMatch(/<script|\son\w+=|style="|(?:src|href)="(?:https?:)?\/\//i)
   expect(headers['content-security-policy']).toContain("default-src 'none'")
   expect((await app.inject('/api/docs.css')).statusCode).toBe(200)
 })
 
-test('text of the document cannot become markup', async () => {
+test('HTML in the OpenAPI document is escaped', async () => {
   const other = fastify()
   const nasty = '<img src=x onerror=alert(1)>'
   addDocs(other, { ...readOpenapi(), info: { title: nasty, version: nasty, description: nasty } })

@@ -1,4 +1,4 @@
-/** The archive of a file and its form of appointment, through real HTTP. */
+/** Drives a cadre's archive and approval form through the API. */
 import { randomUUID } from 'node:crypto'
 import * as dossier from '#contract/intranet/dossier'
 import type { BodyIn } from '#contract/operation'
@@ -18,7 +18,7 @@ export const paperBody = (more: Partial<BodyIn<typeof dossier.putPaper>> = {}): 
   ...more,
 })
 
-/** @returns the address of the new paper */
+/** Adds a document to the archive. @returns its path parameters */
 export async function enterPaper(officer: Person, file: OfFile, more: Parameters<typeof paperBody>[0] = {}) {
   const params = { ...file, paperId: randomUUID() }
   await officer.call(dossier.putPaper, { params, body: paperBody(more) })
@@ -30,7 +30,7 @@ export const archiveOf = (who: Person, params: OfFile) => who.call(dossier.getAr
 export const approvalFormOf = async (who: Person, params: OfFile, format: (typeof dossier.formFormats)[number]): Promise<Buffer> =>
   (await who.call(dossier.getApprovalForm, { params, query: { purpose: 'APPOINTMENT', format } })) as Buffer
 
-/** Somebody as the roster tells of them inside. */
+/** Builds a member as the intranet receives it in a roster. */
 export const rosterMember = (id: string, name: string) =>
   ({
     id,

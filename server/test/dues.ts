@@ -1,4 +1,4 @@
-/** The dues of a branch, kept through the contract as its people keep them. */
+/** Drives a branch's dues through the API. */
 import { randomUUID } from 'node:crypto'
 import * as cases from '#contract/core/cases'
 import * as contract from '#contract/membership/dues'
@@ -12,11 +12,11 @@ const thisMonth = () => dayOf(new Date()).slice(0, 7)
 
 export const bookOf = (who: Person, { id }: Place) => who.call(contract.getBook, { params: { organisationId: id } })
 
-/** An officer of the branch takes the book, or the secretary gives it to others. */
+/** Appoints the branch's dues clerks; by default the calling officer. */
 export const nameClerks = (officer: Person, { id }: Place, clerks = [officer], day = 5) =>
   officer.call(contract.putClerks, { params: { organisationId: id }, body: { day, clerks: clerks.map(({ accountId }) => accountId) } })
 
-/** @param fen the base; of a farmer the amount */
+/** Sets a member's dues. @param fen the calculation base in 分; for a farmer, the amount itself */
 export const assess = (
   clerk: Person,
   { id }: Place,
@@ -28,7 +28,7 @@ export const assess = (
     body: { items: [{ memberId, category, fen, from }], reason },
   })
 
-/** The one press: everybody who is not assessed this year, as it is proposed. @returns how many */
+/** Accepts the proposed dues of all members who are not assessed this year. @returns their count */
 export async function assessAsProposed(clerk: Person, branch: Place): Promise<number> {
   const items = (await bookOf(clerk, branch)).people.flatMap(({ memberId, proposed }) =>
     proposed?.category ? [{ memberId, ...proposed, category: proposed.category }] : [],
@@ -38,7 +38,7 @@ export async function assessAsProposed(clerk: Person, branch: Place): Promise<nu
   return items.length
 }
 
-/** What the page sends when these names are ticked; those who have nothing open are left out. */
+/** Builds the items that the page sends for the selected members. Omits members who owe nothing. */
 export async function ticked(clerk: Person, branch: Place, memberIds: readonly string[], until = thisMonth()) {
   return (await bookOf(clerk, branch)).people.flatMap(({ memberId, months }) => {
     const { fen, parts } = toPay(months, until, { on: dayOf(new Date()), at: branch.county })
@@ -46,7 +46,7 @@ export async function ticked(clerk: Person, branch: Place, memberIds: readonly s
   })
 }
 
-/** @returns what was written */
+/** Collects the members' outstanding dues. @returns the booked entries */
 export async function collect(
   clerk: Person,
   branch: Place,
@@ -62,7 +62,7 @@ export async function collect(
 export const writeEntry = (who: Person, { id }: Place, body: BodyIn<typeof contract.putEntry>) =>
   who.call(contract.putEntry, { params: { organisationId: id, entryId: randomUUID() }, body })
 
-/** The branch remits what it holds, and its committee finds that it has arrived. @returns the amount */
+/** Remits the branch's balance and confirms its receipt as the committee. @returns the amount in 分 */
 export async function remit(clerk: Person, branch: Place, admin: Person, committee: Place): Promise<number> {
   const fen = (await bookOf(clerk, branch)).money?.toRemit ?? 0
   if (fen <= 0) return 0
@@ -71,7 +71,7 @@ export async function remit(clerk: Person, branch: Place, admin: Person, committ
   return fen
 }
 
-/** 党费减免 from the member's request to the approval. @returns the case and its last entry, which has the paper */
+/** Runs dues relief (党费减免) from request to approval. @returns the ids of the case and of its last entry, which has the document */
 export async function relieve(
   { member, secretary, admin }: Record<'member' | 'secretary' | 'admin', Person>,
   { branch, committee }: Record<'branch' | 'committee', Place>,

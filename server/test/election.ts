@@ -1,4 +1,4 @@
-/** Elections for tests and stories, through the contract. */
+/** Drives elections through the API, for integration and end-to-end tests. */
 import { randomUUID } from 'node:crypto'
 import { getCase, openCase, takeStep } from '#contract/core/cases'
 import { getElection, getElectionOutlook, getElectionPaper } from '#contract/membership/elections'
@@ -7,7 +7,7 @@ import type { Node } from '#platform'
 import { addDays, addYears, committeeAdvice, dayOf, leastCandidates, tellersAmong } from '#rules'
 import type { Person } from './person.ts'
 
-/** Somebody, and where they act. */
+/** A person and the organisation at which they act. */
 export interface Acting {
   person: Person
   at: Pick<Node, 'id'>
@@ -28,7 +28,7 @@ export const requesting = ({ at }: Acting, answers: Answers, caseId: string = ra
   body: { procedure: 'election', version: 1, answers },
 })
 
-/** The request; for a new term today, without a deputy, unless told. */
+/** Requests an election. Default: a new term, meeting today, no deputy. */
 export async function askForElection(branch: Acting, superior: Acting, answers: Answers): Promise<Electing> {
   const asked = requesting(branch, answers['what'] === 'EXTENSION' ? answers : { what: 'TERM', meetOn: today(), deputy: false, ...answers })
   await branch.person.call(openCase, asked)
@@ -45,13 +45,13 @@ async function stepping(election: Electing, step: string, answers: Answers, by?:
   return { person, asked: { params: { ...params, entryId: randomUUID() }, body: { step, answers, seen: entries.length } } }
 }
 
-/** A step by whoever it is for. @returns where the case then stands */
+/** Takes a step, by default as the responsible organisation. @returns the new state of the case */
 export async function act(election: Electing, step: string, answers: Answers = {}, by?: Acting): Promise<string> {
   const { person, asked } = await stepping(election, step, answers, by)
   return (await person.call(takeStep, asked)).state
 }
 
-/** @returns the sentence with which it is refused */
+/** Takes a step that must be rejected. @returns the error response as JSON text */
 export async function refused(election: Electing, step: string, answers: Answers = {}, by?: Acting): Promise<string> {
   const { person, asked } = await stepping(election, step, answers, by)
   return JSON.stringify(await person.refusal(takeStep, asked))
@@ -66,13 +66,13 @@ export const slate = (
   slate: { candidates: { MEMBER, SECRETARY, DEPUTY }, exclusions },
 })
 
-/** Candidates are named and approved. */
+/** Nominates the candidates and has the superior approve them. */
 export async function nominate(election: Electing, named: ReturnType<typeof slate>, excluded: readonly string[] = []): Promise<string> {
   await act(election, 'nominate', named)
   return act(election, 'consent', { consent: { on: today(), excluded } })
 }
 
-/** The answer `sitting`, with the first who may as its scrutineer. */
+/** Builds the form answer `sitting`, with the first eligible member as scrutineer. */
 export async function headCount(election: Electing, absent: readonly string[] = [], more: Answers = {}) {
   const { course, day } = await viewOf(election)
   const present = day.gathering?.present ?? day.electors.filter((id) => !absent.includes(id))
@@ -84,7 +84,7 @@ export async function headCount(election: Electing, absent: readonly string[] = 
 export const meet = async (election: Electing, absent: readonly string[] = [], more: Answers = {}): Promise<string> =>
   act(election, 'meet', await headCount(election, absent, more))
 
-/** Every ballot comes back valid. @param votes by member; the other candidates have none */
+/** Submits a tally in which all ballots are returned and valid. @param votes by member id; other candidates get none */
 export async function count(election: Electing, votes: Readonly<Record<string, number>>): Promise<string> {
   const { round, sitting } = (await viewOf(election)).course
   const all = [...new Set([...(round?.candidates ?? []), ...Object.keys(votes)])].map((memberId) => ({
@@ -95,7 +95,7 @@ export async function count(election: Electing, votes: Readonly<Record<string, n
   return act(election, 'count', { tally: { handedOut: sitting?.present, returned: sitting?.present, invalid: 0, votes: all } })
 }
 
-/** The newest paper that is called so. */
+/** Downloads the newest document with this Chinese name. */
 export async function paperOf(election: Electing, name: string, { person, at }: Acting = election.branch): Promise<Buffer> {
   const { papers } = await viewOf(election, { person, at })
   const paper = papers.find(({ words }) => words.zh === name)?.paper ?? `no ${name}`
@@ -104,7 +104,7 @@ export async function paperOf(election: Electing, name: string, { person, at }: 
   return body
 }
 
-/** The superior enters that the present term ends in a month, with those who sit in it. */
+/** Has the superior set the current term to end in 30 days, with its seats unchanged. */
 export async function letTermRunOut(branch: Pick<Node, 'id'>, superior: Person): Promise<void> {
   const { term } = await superior.call(getOrganisation, { params: { organisationId: branch.id } })
   if (term === null) return
@@ -117,7 +117,10 @@ export async function letTermRunOut(branch: Pick<Node, 'id'>, superior: Person):
   await superior.call(putChange, { params: { organisationId: branch.id, changeId: randomUUID() }, body })
 }
 
-/** The whole way, today, in a branch whose term is due or that has none: everybody comes, and this member is its secretary. */
+/**
+ * Runs a whole election today with full attendance and elects this member as secretary. The branch's term must be due, or it must have
+ * none.
+ */
 export async function electSecretary(branch: Acting, superior: Acting, memberId: string): Promise<Electing> {
   const { full, county } = await branch.person.call(getElectionOutlook, { params: { organisationId: branch.at.id } })
   const when = { on: today(), at: county }

@@ -1,4 +1,4 @@
-/** The exchange between two test houses, by HTTP, as its officers do it. */
+/** Drives the exchange between an extranet and an intranet test app through the API, as the exchange officers do. */
 import { randomUUID } from 'node:crypto'
 import * as exchange from '#contract/core/exchange'
 import { type Operation, placeOf } from '#contract/operation'
@@ -6,7 +6,7 @@ import type { TestApp, Person } from '#test-app'
 import { runJobBatch, type Node, sql } from '#platform'
 import { enterItems } from '#modules/core/exchange'
 
-/** A test house, or the stage of a story. */
+/** One zone's app, from an integration or end-to-end test. */
 interface Home extends Pick<TestApp, 'app' | 'inside'> {
   signIn(role: 'EXCHANGE_OFFICER', at: Node, more: { name: string }): Promise<Person>
 }
@@ -17,17 +17,17 @@ const topOf = (home: Home) =>
       select id, path, county, name, kind, parent_id, false as ended from organisations.organisation where parent_id is null order by path limit 1`),
   )
 
-/** Signed in anew, since tests let months pass. */
+/** Signs in two new officers on each call, because tests advance the clock by months. */
 export async function officersOf(home: Home): Promise<{ maker: Person; approver: Person }> {
   const top = await topOf(home)
-  if (top === undefined) throw new Error('this house has no organisation at which an officer could hold a post')
+  if (top === undefined) throw new Error('this app has no organisation at which an officer could hold a post')
   return {
     maker: await home.signIn('EXCHANGE_OFFICER', top, { name: '段明' }),
     approver: await home.signIn('EXCHANGE_OFFICER', top, { name: '和丽' }),
   }
 }
 
-/** An intranet without a tree is given the top of the extranet's, since a post needs a place. */
+/** Copies the extranet's top organisation to an empty intranet, because a post needs an organisation. */
 async function plantTop(outer: Home, inner: Home): Promise<void> {
   if ((await topOf(inner)) !== undefined) return
   const columns = await inner.inside((ctx) =>
@@ -46,6 +46,7 @@ async function plantTop(outer: Home, inner: Home): Promise<void> {
   )
 }
 
+/** Exchanges and confirms the public keys of the two zones. */
 export async function pair(outer: Home, inner: Home): Promise<void> {
   await plantTop(outer, inner)
   const [one, other] = [await officersOf(outer), await officersOf(inner)]
@@ -59,7 +60,7 @@ export async function pair(outer: Home, inner: Home): Promise<void> {
   }
 }
 
-/** The file of a package, or without one a receipt. */
+/** Downloads a package, or the receipt file if no package is given. */
 export async function download(home: Home, person: Person, packageId?: string): Promise<Buffer> {
   const operation: Operation = packageId === undefined ? exchange.getReceiptFile : exchange.getPackageFile
   const answer = await home.app.http.inject({ url: placeOf(operation).replace(':packageId', packageId ?? ''), headers: person.headers })
@@ -80,7 +81,7 @@ export async function enterAll({ app }: Home): Promise<void> {
   while ((await runJobBatch(app.jobsPool, enterItems(app.services))) === 'again');
 }
 
-/** Everything that waits is packed, approved, downloaded, imported and entered. @throws Error when a file or an item is refused */
+/** Packs, approves, downloads, imports and applies all pending items. @throws Error when a file or an item is rejected */
 export async function carry<H extends Home>(
   from: H,
   to: H,

@@ -1,4 +1,4 @@
-/** For tests: people and shortcuts of the story, from a registration to a pass in a phone. */
+/** Actors and steps for tests of floating members, from the registration to a pass on a phone. */
 import { randomUUID } from 'node:crypto'
 import type { BodyIn } from '#contract/operation'
 import { getGathering, notifyGathering, putGathering, startGathering } from '#contract/party-life/meetings'
@@ -15,7 +15,7 @@ export const ago = (days: number): string => addDays(today, -days)
 
 const algorithm = { name: 'ECDSA', namedCurve: 'P-256' } as const
 
-/** A phone: the key that never leaves it, and what it has been given. */
+/** A simulated phone: its non-extractable key and its copy of the pass. */
 export interface Phone {
   key: CryptoKey
   text: string
@@ -30,7 +30,7 @@ export interface Story {
   hostCommittee: Person
   hostBranch: Person
   hostRecorder: Person
-  /** The member, acting at home. */
+  /** The member, in their post at the home branch. */
   member: Person
   memberId: string
   home: string
@@ -69,14 +69,14 @@ export const departure = (memberId: string, more: Partial<Registered> = {}): Reg
   ...more,
 })
 
-/** Registered by the branch. @returns the id */
+/** Registers a departure as the branch secretary. @returns the registration id */
 export async function registered({ secretary, home }: Story, memberId: string, more: Partial<Registered> = {}): Promise<string> {
   const registrationId = randomUUID()
   await secretary.call(putRegistration, { params: { organisationId: home, registrationId }, body: departure(memberId, more) })
   return registrationId
 }
 
-/** What 甲镇党委 decides on a pass: to issue it, to let it rest, to take it back. */
+/** Builds the request with which 甲镇党委 issues, suspends, resumes or revokes a pass. */
 export const deciding = (
   testApp: TestApp,
   registrationId: string,
@@ -87,14 +87,14 @@ export const deciding = (
   body: { action, on, note: '核对' },
 })
 
-/** @returns the id of the pass */
+/** Issues a pass. @returns its id */
 export async function issued(testApp: TestApp, { committee }: Story, registrationId: string, issuedOn = ago(30)): Promise<string> {
   const step = deciding(testApp, registrationId, 'ISSUE', issuedOn)
   await committee.call(takeStep, step)
   return step.params.stepId
 }
 
-/** The member puts the pass on a phone. */
+/** Binds the member's pass to a new phone. */
 export async function bound(member: Person): Promise<Phone> {
   const pair = await crypto.subtle.generateKey(algorithm, false, ['sign', 'verify'])
   const { x = '', y = '' } = await crypto.subtle.exportKey('jwk', pair.publicKey)
@@ -119,7 +119,7 @@ export async function assigned({ hostCommittee, host, branch }: Story, registrat
   })
 }
 
-/** A theme day of the host's branch, begun. @returns its id */
+/** Starts a theme day at the host branch. @returns its id */
 export async function begun({ hostBranch, branch }: Story, start = new Date(earlierToday())): Promise<string> {
   const params = { organisationId: branch, gatheringId: randomUUID() }
   const body = {
@@ -134,7 +134,7 @@ export async function begun({ hostBranch, branch }: Story, start = new Date(earl
   return params.gatheringId
 }
 
-/** Its record written by one and confirmed by another. */
+/** Records the gathering as the host's recorder and confirms it as the host's secretary. */
 export async function confirmed({ hostBranch, hostRecorder, branch, hostMemberId }: Story, gatheringId: string): Promise<void> {
   const params = { organisationId: branch, gatheringId }
   const { version, actualStart } = await hostRecorder.call(getGathering, { params })
@@ -152,7 +152,7 @@ export async function confirmed({ hostBranch, hostRecorder, branch, hostMemberId
   await hostBranch.call(confirmGathering, { params, body: { version: draft.version } })
 }
 
-/** The bundle as a verifier gets it. */
+/** Downloads and parses the trust bundle, as a verifier does. */
 export async function trustOf(testApp: TestApp): Promise<Trust> {
   const answer = await testApp.stranger.ask(getPassTrust, {})
   return openTrust(answer.body as Uint8Array)

@@ -1,9 +1,9 @@
 /**
- * What is never built is not there, not even as a column: points, rankings, check-in streaks, online time, install rates, trails, faces,
- * household dossiers, likes. Looked for in tables and columns, in what the contract takes and gives, in events and in the words on screen.
+ * Features that the product must never have: points, rankings, check-in streaks, online time, install rates, location trails, face
+ * recognition, household dossiers and likes. Searches for their terms in tables, columns, the API contract, events and UI texts.
  *
- * Seen to fail: a column `score_total`, a contract field `ranking`, a text key `streakDays`, a text 积分; and `surface`, `interface`,
- * `pointer` and `starred` do not make it fail.
+ * A column `score_total`, a field `ranking`, a text key `streakDays` or a text with 积分 fails these tests. `surface`, `interface`,
+ * `pointer` and `starred` do not.
  */
 import { globSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -17,7 +17,7 @@ import { filesBelow } from './importGraph.ts'
 const operations = [...outer, ...innerOperations]
 const projectRoot = fileURLToPath(new URL('../..', import.meta.url))
 
-/** Whole words, after names are taken apart; several words in a row are one thing. */
+/** Matched as whole words after names are split. An entry with spaces matches consecutive words. */
 const forbiddenWords = [
   'points',
   'point',
@@ -77,15 +77,15 @@ const forbiddenWords = [
 ]
 const forbiddenCharacters = /积分|排名|排行|打卡|在线时长|登录率|安装率|日活|步数|轨迹|人脸|刷脸|点赞|信用分|考核分数排/
 
-/** Does this text speak of such a thing, other than to say that there is none? */
+/** Does this text mention a forbidden feature without a negation? */
 const praises = (text: string): boolean => forbiddenCharacters.test(text) && !/没有|不|无/.test(text)
 
-/** Where a word is needed for something else. `path › word`. */
+/** Exceptions where the word has another meaning, as `path › word`. */
 const allowed = new Set<string>([
-  // The platform has three faces: phone, console and screen.
+  // Here "face" means a front end: mobile, console or screen.
   'identity.demo_person.face › face',
   'identity.listDemoPeople › face',
-  // GeoReport v2 calls the place of a reported thing so; it is never where a person is.
+  // GeoReport v2 uses `lat` for the location of a reported problem, never of a person.
   ...['postRequest', 'listRequests', 'getRequest', 'getRequestAsList'].map((name) => `partners.${name} › lat`),
   ...['zh', 'en'].flatMap((language) => ['mobile', 'console', 'screen'].map((face) => `i18n/${language}/shared.json.face.${face} › face`)),
 ])
@@ -102,7 +102,7 @@ function wordsOf(name: string): string {
 /** The forbidden words in a name. */
 const found = (name: string): string[] => forbiddenWords.filter((word) => ` ${wordsOf(name)} `.includes(` ${word} `))
 
-/** Once a year experts score a unit, and its indicators have points (docs/adr/0041-assessment.md). No person has any, and a rank is forbidden there too. */
+/** The yearly assessment gives scores and points to units (docs/adr/0041-assessment.md). Scores of persons and ranks stay forbidden. */
 const ofUnits =
   /^(assessments\.|(zh|en)\/(schemes?|sessions|results)\.json)(?!.*(secretary|voter|apprais|MyWords|Comment)).* › (scores?|points)$/i
 
@@ -111,8 +111,8 @@ const judge = (names: Iterable<readonly [where: string, name: string]>): string[
     .flatMap(([where, name]) => found(name).map((word) => `${where} › ${word}`))
     .filter((finding) => !allowed.has(finding) && !ofUnits.test(finding))
 
-test('in no table and no column', () => {
-  // The dictionary is as the database is: a test of its own compares them.
+test('no table or column name contains a forbidden term', () => {
+  // dictionary.test.ts checks that the dictionary matches the database.
   const names = readFileSync(join(projectRoot, 'docs/data-dictionary.md'), 'utf8')
     .split('\n## ')
     .slice(1)
@@ -133,7 +133,7 @@ function* keysOf(schema: unknown): Generator<string> {
   }
 }
 
-test('in nothing the contract takes or gives, and in no operation', () => {
+test('no operation, request or response contains a forbidden term', () => {
   const names = operations.flatMap((operation) => {
     const schemas = [operation.params, operation.query, operation.body, operation.returns].filter((schema) => schema !== undefined)
     const keys = schemas.flatMap((schema) => [...keysOf(z.toJSONSchema(schema, { unrepresentable: 'any' }))])
@@ -143,7 +143,7 @@ test('in nothing the contract takes or gives, and in no operation', () => {
   expect(judge(names)).toEqual([])
 })
 
-test('in no event', () => {
+test('no event type contains a forbidden term', () => {
   const types = filesBelow(projectRoot, 'server/modules').flatMap((path) =>
     [...readFileSync(join(projectRoot, path), 'utf8').matchAll(/'([a-z]+\.[a-z]+\.[a-zA-Z]+)'/g)].map(
       (match) => [path, match[1] ?? ''] as const,
@@ -153,7 +153,7 @@ test('in no event', () => {
   expect(judge(types)).toEqual([])
 })
 
-test('in no key and no text on screen', () => {
+test('no UI text or text key contains a forbidden term', () => {
   const entries = [join(projectRoot, 'web/shared'), join(projectRoot, 'web/intranet/i18n')].flatMap((folder) =>
     readdirSync(folder, { recursive: true, encoding: 'utf8' })
       .filter((file) => /\b(zh|en)\b.*json$/.test(file))
@@ -173,7 +173,7 @@ function* textsOf(value: unknown, path: string): Generator<readonly [key: string
     for (const [key, inner] of Object.entries(value)) yield* textsOf(inner, `${path}.${key}`)
 }
 
-test('is judged by whole words', () => {
+test('forbidden terms match whole words only', () => {
   expect(['您的积分', '支部排名', '这里没有排名', '参加会议'].map(praises)).toEqual([true, true, false, false])
   expect(['surface', 'interface', 'pointer', 'starred', 'latest', 'likely', 'rankle'].flatMap(found)).toEqual([])
   expect(['score_total', 'userRanking', 'streakDays', 'ONLINE_MINUTES', 'faceId', 'lat'].flatMap(found)).toEqual([

@@ -1,8 +1,8 @@
 /**
- * Every operation, by somebody who may call it, with inputs made from its own schema: right ones, strange ones, torn ones. No answer is
- * a 500, every refusal is a problem that names its field, and the house stands afterwards.
+ * Calls every operation as an authorized user, with valid, unusual and malformed inputs generated from its schema. No response may be a
+ * 500, every validation error must name its field, and the app must still be ready afterwards.
  *
- * FUZZ_RUNS and FUZZ_SEED repeat or prolong a run.
+ * FUZZ_SEED repeats a run and FUZZ_RUNS sets its length.
  */
 import { randomUUID } from 'node:crypto'
 import fc from 'fast-check'
@@ -26,7 +26,7 @@ let inner: TestApp
 const people = new Map<Role, Person>()
 const innerPeople = new Map<Role, Person>()
 let knownInside: Record<string, string> = {}
-/** Ids of records that exist, by what the contract calls them, and all of them together. */
+/** Ids of existing records, by path parameter name. `ids` lists existing ids for use in any field. */
 let known: Record<string, string> = {}
 let ids: string[] = []
 
@@ -80,24 +80,24 @@ const Problem = z.strictObject({
   fields: z.array(z.strictObject({ path: z.string().regex(/^(path|query|body)/), message: z.string().min(1) })),
 })
 
-/** What is wrong with an answer, or undefined. A refused input names its fields. */
+/** Describes what is wrong with a response, or returns undefined. A validation error must name its fields. */
 function wrongWith(answer: { status: number; body: unknown }, { refuses }: Operation): string | undefined {
   if (answer.status < 400) return undefined
   if (answer.status < 500 && refuses?.safeParse(answer.body).success === true) return undefined
-  // XML is read by the tests of its module.
+  // The module's own tests check XML responses.
   if (answer.status < 500 && refuses !== undefined && Buffer.isBuffer(answer.body)) return undefined
   const parsed = Problem.safeParse(answer.body)
-  if (!parsed.success) return `no problem: ${z.prettifyError(parsed.error)} ${JSON.stringify(answer.body)}`
-  if (parsed.data.status !== answer.status) return 'two statuses'
+  if (!parsed.success) return `not a problem+json body: ${z.prettifyError(parsed.error)} ${JSON.stringify(answer.body)}`
+  if (parsed.data.status !== answer.status) return 'the status in the body differs from the HTTP status'
   if (answer.status >= 500 && parsed.data.code !== 'BUSY') return `${answer.status} ${parsed.data.code}`
-  return parsed.data.code === 'INVALID' && parsed.data.fields.length === 0 ? 'a refused input that names no field' : undefined
+  return parsed.data.code === 'INVALID' && parsed.data.fields.length === 0 ? 'the validation error names no field' : undefined
 }
 
 const fuzzed = [...operations, ...innerOperations].filter((operation) => operation.stream !== true)
-/** Signing out would end the caller's session, and the phone of a signed-in person is asked only so often. */
+/** Skipped, because signing out would end the caller's session. */
 const endsTheSession = ['identity.signOut']
 
-describe('strange inputs', () => {
+describe('fuzzed input gets a well-formed response from', () => {
   test.for(fuzzed.filter(({ id }) => !endsTheSession.includes(id)).map((operation) => [operation.id, operation] as const))(
     '%s',
     async ([, operation]) => {
@@ -139,7 +139,7 @@ describe('strange inputs', () => {
   )
 })
 
-/** Shaped like marks of a page, as one list or another gives them, with a day, an id or a number that there is not. */
+/** Parts of invalid cursors, which have the format of a real cursor but an impossible date, id or number. */
 const nowhere = '2026-02-30'
 const id = '00000000-0000-7000-8000-000000000000'
 const noMarks = [
@@ -162,7 +162,7 @@ const noMarks = [
 const keysOf = ({ query }: Operation): string[] => (query instanceof z.ZodObject ? Object.keys(query.shape) : [])
 
 test.for(fuzzed.filter((operation) => keysOf(operation).includes('cursor')).map((operation) => [operation.id, operation] as const))(
-  'a page of %s after a mark that was never given is refused, or the first of nothing',
+  '%s handles an invalid cursor without a server error',
   async ([, operation]) => {
     const said: string[] = []
     for (const cursor of noMarks) {
@@ -182,11 +182,11 @@ test.for(fuzzed.filter((operation) => keysOf(operation).includes('cursor')).map(
   },
 )
 
-/** Path parameters nobody filled in, so that the address always has its shape. */
+/** Fills every path parameter with a random id, so that the URL always matches the route. */
 const blankParams = (operation: Operation): Record<string, string> =>
   Object.fromEntries([...operation.path.matchAll(/:([A-Za-z]+)/g)].map((match) => [match[1] ?? '', randomUUID()]))
 
-/** An address holds text only, and whole characters. */
+/** Converts values to well-formed strings, which is all that a URL can hold. */
 const flat = (query: unknown): Record<string, string> =>
   typeof query === 'object' && query !== null
     ? Object.fromEntries(
@@ -197,6 +197,6 @@ const flat = (query: unknown): Record<string, string> =>
       )
     : {}
 
-test('the house stands afterwards', async () => {
+test('the app is still ready after fuzzing', async () => {
   expect(await testApp.app.http.inject('/ready')).toMatchObject({ statusCode: 200 })
 })

@@ -1,4 +1,4 @@
-/** Inputs for the fuzz test, made from an operation's own schema: right ones, and right ones broken in one place. */
+/** Generates fuzz inputs from an operation's schema: valid values, and valid values with one defect. */
 import fc from 'fast-check'
 import { z } from 'zod'
 
@@ -44,7 +44,7 @@ const moments = fc.constantFrom(
   '1999-12-31T23:59:59-12:00',
 )
 
-/** Values that the schema accepts, as far as the schema says. @param ids ids that exist, used now and then */
+/** Generates values that follow the JSON Schema. @param ids ids of existing records, mixed with random ones */
 export function right(schema: Schema, ids: readonly string[]): fc.Arbitrary<unknown> {
   if (schema.const !== undefined) return fc.constant(schema.const)
   if (schema.enum !== undefined) return fc.constantFrom(...schema.enum)
@@ -85,7 +85,7 @@ function rightText(schema: Schema, ids: readonly string[]): fc.Arbitrary<string>
   return fc.oneof({ weight: 5, arbitrary: chinese }, { weight: 1, arbitrary: long }).map((text) => text.padEnd(least, '一').slice(0, most))
 }
 
-/** What no field should take, or should take with care. */
+/** Values that a field must reject or handle safely. */
 const strange: fc.Arbitrary<unknown> = fc.constantFrom<unknown>(
   null,
   true,
@@ -148,7 +148,7 @@ function replaced(value: unknown, [key, ...rest]: Path, by: unknown): unknown {
   return { ...(value as object), [key]: replaced((value as Record<string, unknown>)[key], rest, by) }
 }
 
-/** A right value with one place replaced by something strange, removed, or with a field nobody knows beside it. */
+/** Generates a valid value, then replaces one part with an edge case, removes one part, or adds an unknown field. */
 export function broken(schema: Schema, ids: readonly string[]): fc.Arbitrary<unknown> {
   return right(schema, ids).chain((value) => {
     const paths = [...pathsIn(value)]

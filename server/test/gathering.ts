@@ -1,4 +1,4 @@
-/** Gatherings for tests: theme days of a branch, begun and held through the contract by its recorder and its secretary. */
+/** Starts and holds a branch's theme days through the API, as its recorder and secretary. */
 import { randomUUID } from 'node:crypto'
 import * as meetings from '#contract/party-life/meetings'
 import * as recording from '#contract/party-life/record'
@@ -7,18 +7,21 @@ import type { TestApp } from '#test-app'
 import { type Node, sql } from '#platform'
 import type { Person } from './person.ts'
 
-/** An hour ago, but not before midnight in Asia/Shanghai: tests also run in the first hour of a day, a month and a year. @param daysAgo the same on an earlier day */
+/**
+ * Returns the time an hour ago, but not before midnight in Asia/Shanghai, because tests also run in the first hour of a day.
+ * @param daysAgo moves the result back by whole days
+ */
 export const earlierToday = (daysAgo = 0): string => {
   const [now, hour, shanghai] = [Date.now(), 3_600_000, 8 * 3_600_000]
   const today = Math.max(now - hour, now - ((now + shanghai) % (24 * hour)))
   return new Date(today - daysAgo * 24 * hour).toISOString()
 }
 
-/** As if those who hold posts at this branch had held them since that day: from then on it keeps its records here. */
+/** Backdates the branch's posts to `day`, so that it counts as using the platform since then. */
 export const hereSince = (testApp: TestApp, branch: Node, day: string) =>
   testApp.inside((ctx) => ctx.query(sql`update platform.post set granted_at = ${day}, from_day = ${day} where node_id = ${branch.id}`))
 
-/** Begins a theme day at this moment, earlier today unless told. */
+/** Starts a theme day; by default earlier today. */
 export async function beginThemeDay(recorder: Person, branch: Node, at = earlierToday()) {
   const params = { organisationId: branch.id, gatheringId: randomUUID() }
   await recorder.call(meetings.putGathering, {
@@ -29,7 +32,7 @@ export async function beginThemeDay(recorder: Person, branch: Node, at = earlier
   return { params, at, gathering: await recorder.call(meetings.startGathering, { params, body: { at } }) }
 }
 
-/** Holds a theme day with so many of the roster absent, records it and has it confirmed. @returns its parameters */
+/** Holds, records and confirms a theme day. @param absent number of absent members @returns its path parameters */
 export async function holdThemeDay(recorder: Person, secretary: Person, branch: Node, absent = 0, begunAt?: string) {
   const { params, at, gathering } = await beginThemeDay(recorder, branch, begunAt)
   const rows = gathering.roster.map(({ memberId }, n) => ({

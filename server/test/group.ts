@@ -5,7 +5,7 @@ import { findNode } from '#modules/directory/organisations'
 import { type Node, sql } from '#platform'
 import type { TestApp } from './app.ts'
 
-/** Founds a group of a branch by document and puts members of the branch into it, since they came there. */
+/** Creates a group in a branch with a change document, and assigns members to it for their whole affiliation. */
 export async function foundGroup(testApp: TestApp, branch: Node, name: string, memberIds: readonly string[] = []): Promise<Node> {
   const newId = randomUUID()
   const change = {

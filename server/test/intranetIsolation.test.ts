@@ -1,4 +1,7 @@
-/** Nothing of cadres and civil servants is on the extranet, and the intranet changes nothing of which the extranet is the master. Its pages: web/e2e/bundle.test.ts. */
+/**
+ * The extranet contains nothing about cadres or civil servants, and the intranet never changes data that the extranet owns.
+ * web/e2e/bundle.test.ts checks the pages.
+ */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -25,7 +28,7 @@ afterAll(() => outer.close())
 
 const innerNames = intranetModules.map(({ name }) => name)
 
-test('its database has no schema, table, column, function, check or comment of theirs', async () => {
+test('the extranet database has no intranet schema, table, column, function, constraint or comment', async () => {
   const rows = await outer.inside((ctx) =>
     ctx.query(sql<{ said: string }>`
       with ours as (select oid, nspname from pg_namespace where nspname !~ '^(pg_|information_schema)')
@@ -40,13 +43,13 @@ test('its database has no schema, table, column, function, check or comment of t
   expect(rows.map(({ said }) => said).filter((said) => theirs.test(said) || innerIn(said).length > 0)).toEqual([])
 })
 
-test('no route of theirs is there', () => {
+test('the extranet has no intranet route', () => {
   expect(innerOperations.filter((one) => outer.app.http.hasRoute({ method: one.method, url: placeOf(one) })).map(({ id }) => id)).toEqual(
     [],
   )
 })
 
-test('no list names their operations, definitions, acts or numbers', async () => {
+test('the extranet lists no intranet operation, procedure, audit action or measure', async () => {
   const person = await outer.signIn('ORG_DEPARTMENT', '省委')
   const lists = JSON.stringify([readOpenapi(), await person.call(listProcedures), acts, measures])
   expect(
@@ -57,7 +60,7 @@ test('no list names their operations, definitions, acts or numbers', async () =>
   ).toEqual([])
 })
 
-test('their posts are not granted', async () => {
+test('the extranet refuses to grant intranet roles', async () => {
   const guard = await outer.signIn('SECURITY_ADMIN', '省委')
   for (const role of innerRoles) {
     const params = { organisationId: outer.node('甲县委').id, postId: crypto.randomUUID() }
@@ -66,11 +69,11 @@ test('their posts are not granted', async () => {
   }
 })
 
-test('nothing that its server loads leads to them', () => {
+test('the extranet server imports no intranet file', () => {
   const reached = new Set(['server/main.ts'])
   for (const file of reached) {
     for (const { from, to } of /\.tsx?$/.test(file) && !file.startsWith('node:') ? importsOf(projectRoot, [file]) : [])
-      // The one import that is made only when the intranet is asked for.
+      // Skip the dynamic import that runs only in the intranet zone.
       if (to !== undefined && !(from === 'server/zoneModules.ts' && to === 'server/intranet.ts')) reached.add(to)
   }
   expect(readFileSync(join(projectRoot, 'server/zoneModules.ts'), 'utf8')).not.toContain("from './intranet.ts'")
@@ -80,7 +83,7 @@ test('nothing that its server loads leads to them', () => {
   expect([...reached].filter((file) => file.includes('intranet') || theirs.some((start) => file.startsWith(start)))).toEqual([])
 })
 
-test('inside, no operation of a copied module writes, and no module of the intranet writes a copied table', () => {
+test('on the intranet, copied modules have only GET operations and intranet modules write no copied table', () => {
   const copied = modules.flatMap(({ name, tables }) => (name === 'exchange' ? [] : tables.filter(({ master }) => master === 'extranet')))
   const owners = new Set(copied.map(({ table }) => table.split('.')[0]))
   expect(owners).toContain('members')

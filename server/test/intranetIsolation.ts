@@ -1,4 +1,6 @@
-/** What must never be found on the extranet, derived from what the intranet adds: it grows by itself. */
+/**
+ * Names and texts that must never appear on the extranet. They are derived from the intranet's code, so new ones are covered automatically.
+ */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -13,7 +15,7 @@ export const innerTables = intranetModules.flatMap(({ tables }) => tables.map(({
 
 const law = JSON.parse(readFileSync(join(projectRoot, 'rules/intranet.json'), 'utf8')) as { rules: { id: string }[] }
 
-/** Names that are the intranet's alone, as they would stand in a text. */
+/** Strings that only the intranet uses. */
 const names = [
   ...innerTables,
   ...innerOperations.flatMap(({ id, summary }) => [id, ...(summary.zh.length >= 8 ? [summary.zh] : [])]),
@@ -25,11 +27,11 @@ const names = [
 const sentencesIn = (words: unknown): string[] =>
   typeof words === 'string' ? [words] : Object.values(words as object).flatMap(sentencesIn)
 
-/** Sentences of its pages that are too long to be anybody else's. */
+/** Intranet UI texts that are long enough to be unique. */
 export const innerSentences = filesBelow(projectRoot, 'web/intranet/i18n', new Set(['.json']))
   .filter((path) => path.endsWith('.zh.json'))
   .flatMap((file) => sentencesIn(JSON.parse(readFileSync(join(projectRoot, file), 'utf8'))))
   .filter((sentence) => sentence.length >= 16)
 
-/** Which of the intranet's names stand in this text. */
+/** Lists the intranet-only strings that occur in this text. */
 export const innerIn = (text: string, more: readonly string[] = []): string[] => [...names, ...more].filter((name) => text.includes(name))

@@ -1,9 +1,9 @@
-/** Where words stand that should stand nowhere. */
+/** Searches the database and files for marker strings that must not be stored in plain text. */
 import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import pg from 'pg'
 
-/** Tables of the whole database, as a backup holds them, in which any of these stands as text or as bytes. */
+/** Lists the tables that contain any of the markers, as text or as bytes. */
 export async function tablesWith(url: string, canaries: readonly string[]): Promise<string[]> {
   const client = new pg.Client({ connectionString: url })
   await client.connect()

@@ -1,6 +1,6 @@
 /**
- * Somebody in a video room without a browser: real signalling, ICE and SRTP, and as many packets as a camera at 360p and a voice make. Nothing is
- * encoded or decoded: the picture is one grey frame, the sound silence, both filled up. It asks for nothing again and does not reconnect.
+ * A video participant without a browser. It uses real signalling, ICE and SRTP, at the packet rate of a 360p camera and a voice. Nothing is
+ * encoded or decoded: it sends a padded grey frame and padded silence. It requests no retransmission and does not reconnect.
  */
 import { randomInt } from 'node:crypto'
 import { Audio, PeerConnection, type Track, Video } from 'node-datachannel'
@@ -8,24 +8,24 @@ import { WebSocket } from 'ws'
 import type { Ending, FromPage, Knocking, Participant, ToPage } from '#contract/video'
 
 export interface LightClient {
-  /** As last told, itself among them. */
+  /** The latest participant list, including this client. */
   participants: Participant[]
-  /** Packets by the key of who sent them. */
+  /** Packet counts by sender key. */
   received: Map<string, { sound: number; picture: number }>
   messages: { from: string | null; data: unknown }[]
-  /** Milliseconds that the last packets of sound took from other light clients of this process. */
+  /** Latency in milliseconds of recent audio packets from other light clients in this process. */
   delays: number[]
-  /** Resolves when its line is closed; undefined: without a word why. */
+  /** Resolves with the reason when the socket closes; undefined if the server gave none. */
   ended: Promise<Ending | undefined>
   tell(message: FromPage): void
-  /** @param how `vanish`: without a word, as a line that drops */
+  /** @param how `vanish`: drops the connection without a close handshake */
   leave(how?: 'vanish'): Promise<void>
 }
 
 /** A key frame of VP8, 160 × 90. */
 const grey = Buffer.from('sAUAnQEqoABaAABHCIWFiIWEiAICAnWqAgZ5k+CGqpNdxDqqTXcQ6qk13EOqpNdxDqqTXcQYAP7yiH/V2J8KEE/jebzWrEA=', 'base64')
 const silence = Buffer.from([0xf8, 0xff, 0xfe])
-/** Sound, large and small picture: a frame every so many milliseconds, in so many packets of so many bytes. */
+/** Audio, large video and small video: milliseconds between frames, packets per frame and bytes per packet. */
 export const shapes = [
   { every: 20, packets: 1, bytes: 80, type: 111, ticks: 48 },
   { every: 1000 / 15, packets: 4, bytes: 1100, type: 96, ticks: 90 },
@@ -33,7 +33,7 @@ export const shapes = [
 ] as const
 type Shape = Record<keyof (typeof shapes)[0], number>
 
-/** @returns makes the packets of the frame at so many milliseconds; one of sound ends with when it was made */
+/** @returns a function that builds the RTP packets of the frame at a time in milliseconds; an audio packet ends with its creation time */
 export function framesOf({ packets, bytes, type, ticks }: Shape, ssrc: number): (at: number) => Buffer[] {
   let sequence = randomInt(0x10000)
   return (at) =>
@@ -50,7 +50,7 @@ export function framesOf({ packets, bytes, type, ticks }: Shape, ssrc: number): 
     })
 }
 
-/** @returns sends what is due by now */
+/** @returns a function that sends all frames that are due */
 function sender(track: Track, ssrc: number, shape: Shape): () => void {
   const frameAt = framesOf(shape, ssrc)
   let due = performance.now()
@@ -60,15 +60,16 @@ function sender(track: Track, ssrc: number, shape: Shape): () => void {
       for (due = Math.max(due, now - 500); due <= now && track.isOpen(); due += shape.every)
         for (const packet of frameAt(due)) track.sendMessageBinary(packet)
     } catch {
-      // It is being closed.
+      // The track is closing.
     }
   }
 }
 
 /**
- * Resolves when it is in the room and, if it may, sends.
- * @param url of the house, which listens @param isSilent it sends sound as a browser does while nobody speaks
- * @throws Error when it is not let in
+ * Joins a room. Resolves once the client is admitted and, if it may publish, connected.
+ * @param url base URL of a listening app
+ * @param isSilent send audio at the low rate that a browser uses during silence
+ * @throws Error when the client is not admitted
  */
 export async function joinLightly(url: string, grant: string, isSilent = false, page?: Knocking): Promise<LightClient> {
   const socket = new WebSocket(`${url.replace('http', 'ws')}/api/video/${grant.split('.')[0]}`)

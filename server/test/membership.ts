@@ -1,4 +1,4 @@
-/** Members for tests, registered through the contract, with numbers no person can have (born in 1900). */
+/** Registers test members through the API, with identity numbers that no real person has (born in 1900). */
 import { randomUUID } from 'node:crypto'
 import { putMember } from '#contract/directory/members'
 import type { BodyIn } from '#contract/operation'
@@ -11,7 +11,7 @@ const given = ['建国', '秀英', '阿文', '小梅', '永福', '春兰', '志�
 
 let made = 0
 
-/** A number with the right check digit (GB 11643-1999, MOD 11-2), another one at each call. */
+/** Generates a new identity number with a valid check digit (GB 11643-1999, MOD 11-2). */
 function identityNumber(): string {
   // The 300th would be 530000190001010010, which tests register by hand.
   made += made === 299 ? 2 : 1
@@ -21,7 +21,7 @@ function identityNumber(): string {
   return `${digits}${'10X98765432'.charAt(sum % 11)}`
 }
 
-/** What is said of a full member when nothing else is. */
+/** Builds the request body of a full member with default values. */
 export const memberBody = (more: Partial<BodyIn<typeof putMember>> = {}): BodyIn<typeof putMember> => ({
   name: '张建国',
   gender: '1',
@@ -41,7 +41,7 @@ export const memberBody = (more: Partial<BodyIn<typeof putMember>> = {}): BodyIn
   ...more,
 })
 
-/** Registers full members in a branch, with what else is to be said of them. @returns their ids */
+/** Registers full members in a branch. @returns their ids */
 export async function registerMembers(
   secretary: Person,
   branch: Node,

@@ -1,9 +1,9 @@
-/** What a province should know of its members, written down plainly and without any code of the house: the histories are compared with it. */
+/** A simple reference model of membership, votes and dues that uses no product code. The simulation compares the app with it. */
 
-/** From this day on. */
+/** A person's status from the date `from` until the next period. */
 interface Stretch {
   from: string
-  /** Name of the branch; null while they are no member in the province. */
+  /** The branch's name; null while the person is not a member in the province. */
   home: string | null
   full: boolean
 }
@@ -11,14 +11,14 @@ interface Stretch {
 export class Life {
   readonly stretches: Stretch[] = []
   readonly rests: { from: string; until: string }[] = []
-  /** Salaries in 分, each from a month on; a later one replaces what it reaches back over. */
+  /** Salaries in 分, each from a month on. A later entry overrides earlier ones from its month on. */
   readonly bases: { from: string; fen: number }[] = []
   paid = 0
   /** The last day on which their branch met. */
   metOn = ''
   memberId = ''
   readonly name: string
-  /** Whose file they are in, also while suspended or applying; null when that has ended. */
+  /** The branch that holds the person's file, also while suspended or applying; null after the person has left. */
   branch: string | null
 
   constructor(name: string, branch: string) {
@@ -47,7 +47,7 @@ export class Life {
     return this.homeOn(day) !== null && this.stretches.findLast(({ from }) => from <= day)?.full === true && !rests
   }
 
-  /** All dues up to this month: each in which they were a member for a day. */
+  /** Total dues in 分 up to the month `until`. A month counts if the person was a member on any of its days. */
   owes(until: string): number {
     let sum = 0
     for (let year = 2027; year <= Number(until.slice(0, 4)); year += 1)
@@ -62,6 +62,6 @@ export class Life {
   }
 }
 
-/** Source: 党费规定 Art.2, of the whole base; half a 分 goes up. */
+/** Source: 党费规定 Art.2. The rate applies to the whole base; half a 分 is rounded up. */
 const monthly = (fen: number): number =>
   Math.floor((fen * (fen <= 300_000 ? 5 : fen <= 500_000 ? 10 : fen <= 1_000_000 ? 15 : 20) + 500) / 1000)

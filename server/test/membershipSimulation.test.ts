@@ -1,4 +1,4 @@
-/** Random histories of members, a hundred to a province (membershipSimulation.ts). `npm run bench:lives` lives 10,000. */
+/** Runs random member histories, up to 100 per test app (membershipSimulation.ts). `npm run bench:lives` runs 10,000. */
 import fc from 'fast-check'
 import { afterAll, expect, test } from 'vitest'
 import { type Happened, liveHistories } from './membershipSimulation.ts'
@@ -11,7 +11,7 @@ const happened: Happened = {}
 afterAll(() => console.table(happened))
 
 test.each(provinces)(
-  'histories with SEED=%i: one home each day, votes by the rights of the day, dues to the 分, each year adds up',
+  'histories with SEED=%i match the model in home branches, voting rights, dues and yearly statistics',
   (its, many) => expect(liveHistories(String(its), many, happened)).resolves.toBeUndefined(),
   1_800_000,
 )

@@ -1,4 +1,6 @@
-/** Three years of two counties, lived through the contract by a throw of dice: admission, transfer, merging, ends, dues and votes. */
+/**
+ * Simulates three years in two counties through the API, with random admissions, transfers, mergers, ends of membership, dues and votes.
+ */
 import { randomUUID } from 'node:crypto'
 import { expect } from 'vitest'
 import { listAdmissions } from '#contract/membership/admission'
@@ -36,13 +38,13 @@ const tree: TestOrganisation[] = [
 const salaries = [300_000, 300_001, 500_000, 500_001, 1_000_000, 1_000_001]
 const hardDays = ['2027-01-31', '2027-12-31', '2028-01-01', '2028-02-29', '2028-12-31']
 
-/** How often each thing happened. */
+/** Counts by type of simulated event. */
 export type Happened = Record<string, number>
 
 class Province {
   today = '2027-01-01'
   readonly lives: Life[] = []
-  /** Three in each branch to whom nothing happens: they hold its meetings. */
+  /** Three members per branch who get no random events, so that the branch can always hold meetings. */
   readonly core: Life[] = []
   readonly living = [...branches]
   readonly merged = new Map<string, string>()
@@ -63,7 +65,7 @@ class Province {
     this.happened[what] = (this.happened[what] ?? 0) + n
   }
 
-  /** Whoever holds this post, signed in today. */
+  /** Returns the holder of this post, with a session opened today. */
   async who(role: Role, at: string): Promise<Person> {
     const key = `${role} ${at}`
     const known = this.people.get(key)
@@ -111,7 +113,7 @@ class Province {
     life.bases.push({ from, fen })
   }
 
-  /** Whatever is open is paid, and is to the 分 what the model says. */
+  /** Collects all outstanding dues and checks that each amount equals the model's. */
   async collect(name: string, among = this.lives): Promise<void> {
     const { recorder, branch } = await this.office(name)
     const payers = among.filter((life) => life.last.home === name)
@@ -128,7 +130,7 @@ class Province {
     this.count('payments', booked.length)
   }
 
-  /** Those with a vote are those of the model, and one vote decides. */
+  /** Holds a vote decided by a single ballot, and checks the number of eligible voters against the model. */
   async vote(name: string, title: string, passes: boolean): Promise<void> {
     const { recorder, secretary, branch } = await this.office(name)
     const eligible = [...this.core, ...this.lives].filter((life) => life.homeOn(this.today) === name && life.votesOn(this.today)).length
@@ -159,7 +161,7 @@ class Province {
     life.branch = null
   }
 
-  /** Something happens to a member, or to one who is suspended. */
+  /** Applies a random event to an active or suspended member. */
   async befall(life: Life): Promise<void> {
     const { dice, today } = this
     const { home, from, full } = life.last
@@ -171,12 +173,12 @@ class Province {
       await this.change(life, 'DIED', { on })
       this.end(life, on)
     } else if (this.underWay.has(life)) {
-      // Nothing else happens on the way.
+      // No other event happens during a transfer.
     } else if (home === null && addMonths(from, 24) <= today && lot < 70) {
       await this.change(life, 'REMOVED_LOST')
       this.end(life)
     } else if (home === null) {
-      // Most are not heard of again.
+      // Most suspended members stay out of contact.
       if (lot >= 40) return
       await this.change(life, 'RESTORED')
       life.becomes(today, { home: life.branch })
@@ -210,12 +212,12 @@ class Province {
     }
   }
 
-  /** Whoever was sent says "arrived", where the branch they were sent to is now; of the dead nobody can. */
+  /** Confirms a transfer's arrival at the target branch, or at its successor after a merger. It must fail if the member has died. */
   async arrive(life: Life, { caseId, to: sent }: { caseId: string; to: string }): Promise<void> {
     this.underWay.delete(life)
     const to = this.merged.get(sent) ?? sent
     const { branch, sender } = await this.hands(to)
-    // A merger has brought them there already.
+    // A merger has already moved the member there.
     if (life.branch === to) return void (await sayArrived(branch, caseId).catch(() => {}))
     if (life.branch === null) {
       await expect(sayArrived(branch, caseId)).rejects.toThrow(/refused: 4\d\d/)
@@ -228,13 +230,13 @@ class Province {
     life.branch = to
   }
 
-  /** Every step that can be taken today is taken today. */
+  /** Takes every admission step that is possible today. */
   async develop(life: Life): Promise<void> {
     const way = this.admissions.get(life)
     if (way === undefined || life.branch === null || this.today < way.from) return
     const before = way.next
     const office = await this.office(life.branch)
-    // After a move the new branch has a case of its own.
+    // After a move, the admission continues in a new case at the new branch.
     const { items } = await office.secretary.call(listAdmissions, { params: { organisationId: office.branch.id } })
     const { id } = items.find(({ memberId }) => memberId === life.memberId) ?? expect.unreachable(`${life.name} is not in ${life.branch}`)
     let shown = await goOn(office, id, 23, this.today)
@@ -260,7 +262,7 @@ class Province {
     if (way.next === 26) this.admissions.delete(life)
   }
 
-  /** At the end of a probation the branch extends it, or cancels it: then the membership ends with the approval. */
+  /** Extends or cancels a probation at its end. A cancellation ends the membership on the day of its approval. */
   async holdBack(life: Life, admissionId: string, cancels: boolean): Promise<void> {
     const [name, settled] = [life.branch ?? '', { settledOn: this.today }]
     const office = await this.office(name)
@@ -321,10 +323,10 @@ class Province {
     const { dice } = this
     this.on(day > this.today ? day : this.today)
     for (const life of this.lives) if (life.branch !== null && life.stretches.length > 0 && dice.permille(45)) await this.befall(life)
-    // After two years of suspension something is decided.
+    // After two years of suspension, the member gets an event in every round.
     for (const life of this.lives) if (life.isSuspended && addMonths(life.last.from, 24) <= this.today) await this.befall(life)
     await this.settle()
-    // While the letters are on their way, and good.
+    // Advance by a few days, while the letters of introduction are in transit and still valid.
     this.on(addDays(this.today, dice.below(9)))
     if (dice.permille(80)) await this.merge()
     await this.settle()
@@ -342,7 +344,7 @@ class Province {
     await runQueuedJobs(this.place.app, 'transfers.look')
   }
 
-  /** On the day of every change and the day before, each stands on exactly the roster of the model, with its rights. */
+  /** Checks rosters and voting rights against the model, on the day of every change and the day before. */
   async checkRosters(): Promise<void> {
     const all = [...this.core, ...this.lives]
     const edges = all.flatMap(({ stretches, rests }) => [
@@ -375,7 +377,7 @@ class Province {
         const { beginning, changes, end, unexplained, ...said } = await balanceOf(reader, this.place.node(name), year)
         const which = `${name} ${year}: ${said.sentence}`
         expect([beginning + changes, unexplained], which).toEqual([end, 0])
-        // What was written down after the lock stands in the next year.
+        // Changes recorded after a year is locked count in the next year.
         if (locked === undefined || year > 2027) expect(end, which).toBe(heads(year))
         this.count('years balanced')
       }
@@ -395,7 +397,7 @@ class Province {
   }
 }
 
-/** Lives so many histories side by side in a house of their own, and compares it with the model. @param seed the same gives the same */
+/** Simulates `histories` members in a new test app and compares it with the model. @param seed the same seed gives the same run */
 export async function liveHistories(seed: string, histories: number, happened: Happened): Promise<void> {
   const [place, dice] = [await createTestApp(tree), new SeededRandom(seed)]
   try {

@@ -1,4 +1,4 @@
-/** The agencies of the province in a test house, and people who hold posts there. */
+/** Seeds government agencies in a test app and signs in their staff. */
 import { randomUUID } from 'node:crypto'
 import { getCasePaper } from '#contract/core/caseDocuments'
 import * as contract from '#contract/core/cases'
@@ -9,10 +9,10 @@ import type { TestApp, Person } from '#test-app'
 import { registers } from '#modules/directory/registers'
 import { readPdf } from './pdf.ts'
 
-/** Where the stories take place. The villages of the other 125 counties would take each test file five seconds. */
+/** The counties that tests use. Seeding the villages of the other 125 would add five seconds to each test file. */
 const counties = ['530102', '530602', '532301', '532530']
 
-/** Areas, agencies and the register of stations, as an installation has them. */
+/** Seeds areas, agencies and the register of stations, as in a real installation. */
 export async function fillOffices(testApp: TestApp): Promise<void> {
   const { services } = testApp.app
   await testApp.inside(async (ctx) => {
@@ -23,15 +23,15 @@ export async function fillOffices(testApp: TestApp): Promise<void> {
   close?.()
 }
 
-/** Somebody at their desk: what waits for them, and the steps they take there. */
+/** A signed-in officer, with shortcuts for tasks and case steps at their organisation. */
 export interface Desk {
   person: Person
   organisationId: string
-  /** Titles on 今天, of what waits for them. */
+  /** Titles of the officer's pending tasks, as shown on 今天. */
   waiting(): Promise<string[]>
   open(procedure: string, answers: object, areaCode?: string): Promise<string>
   take(caseId: string, step: string, answers?: object): Promise<void>
-  /** The refusal in Chinese, or the question that is answered wrongly. */
+  /** Takes a step that must be rejected. @returns the path of the first invalid field, or else the Chinese error message */
   refused(caseId: string, step: string, answers?: object): Promise<string>
 }
 
@@ -60,7 +60,7 @@ export function deskOf(person: Person, organisationId: string): Desk {
   }
 }
 
-/** Somebody with a post at the office for a matter in a place. */
+/** Signs in a new officer at the agency responsible for a matter in an area. */
 export async function deskAt(
   testApp: TestApp,
   name: string,
@@ -74,20 +74,20 @@ export async function deskAt(
   return deskOf(await testApp.signIn(role, node, { name }), id)
 }
 
-/** The text of the paper that the last step gave, without spaces. */
+/** Reads the text of the document that the last step produced, without spaces. */
 export async function lastPaper({ person, organisationId }: Desk, caseId: string): Promise<string> {
   const { entries } = await person.call(contract.getCase, { params: { organisationId, caseId } })
   const { body } = await person.ask(getCasePaper, { params: { organisationId, caseId, entryId: entries.at(-1)?.id ?? '' } })
   return readPdf(body as Buffer).text
 }
 
-/** What somebody chooses in an answer, by its name. */
+/** Builds the form answer that selects this organisation or agency. */
 export async function chosen(testApp: TestApp, id: string): Promise<{ entryId: string; name: string; organisationId: string }> {
   const node = await testApp.inside((ctx) => testApp.app.services.hierarchy.find(ctx, id))
   return { entryId: id, name: node?.name ?? '', organisationId: id }
 }
 
-/** The text of the latest paper of a case, without spaces. @param organisationId where it is fetched; without, the case is one's own */
+/** Reads the text of a case's latest document, without spaces. @param organisationId omit it for the caller's own case */
 export async function paperOf(testApp: TestApp, who: Person, caseId: string, organisationId?: string): Promise<string> {
   const { entries } = await (organisationId === undefined
     ? who.call(contract.getMyCase, { params: { caseId } })

@@ -1,4 +1,4 @@
-/** Panels and their schedule for tests, through the contract. */
+/** Drives expert panels and their schedule through the API. */
 import { randomUUID } from 'node:crypto'
 import type { BodyIn } from '#contract/operation'
 import * as contract from '#contract/appraisal/panels'
@@ -10,13 +10,13 @@ export interface OfAssessment {
   assessmentId: string
 }
 
-/** The first working day after this one, today unless told. */
+/** Returns the first working day after `after`; by default after today. */
 export function nextWorkingDay(after = dayOf(new Date())): string {
   const day = addDays(after, 1)
   return worksOn(day, '530000') ? day : nextWorkingDay(day)
 }
 
-/** Four times in four rooms: 16 sessions of an hour and a half in one day, beside the 11 and the 4 days of former years. */
+/** A schedule request for 16 sessions of 90 minutes in one day (four slots in four rooms), compared with 11 and 4 days in earlier years. */
 export const bureauDay = (day = nextWorkingDay()) => ({
   frame: {
     days: [day],
@@ -37,7 +37,7 @@ export const bureauDay = (day = nextWorkingDay()) => ({
 
 export const readPanels = (office: Person, params: OfAssessment) => office.call(contract.getPanels, { params })
 
-/** Members who have accounts. All know party work, and every other one engineering too. */
+/** Invites members, who must have accounts, as experts. All have the field PARTY, and every second one also ENGINEERING. */
 export const inviteMembers = (office: Person, params: OfAssessment, memberIds: readonly string[]) =>
   office.call(contract.inviteExperts, {
     params,
@@ -49,14 +49,14 @@ export const inviteMembers = (office: Person, params: OfAssessment, memberIds: r
     },
   })
 
-/** Six panels of five unless told. */
+/** Draws the panels; by default six panels of five experts. */
 export const drawPanels = (office: Person, params: OfAssessment, body: Partial<BodyIn<typeof contract.putDraw>> = {}) =>
   office.call(contract.putDraw, {
     params: { ...params, drawId: randomUUID() },
     body: { panels: 6, size: 5, fields: ['PARTY', 'ENGINEERING'], ...body },
   })
 
-/** Solves and announces. @returns each unit with its session, seats and time @throws Error with the obstacle */
+/** Computes and announces the schedule. @returns each unit with its session, seats and time @throws Error when no schedule fits */
 export async function scheduleAndAnnounce(office: Person, params: OfAssessment, body: BodyIn<typeof contract.putSchedule> = bureauDay()) {
   const { obstacle } = await office.call(contract.putSchedule, { params, body })
   if (obstacle !== null) throw new Error(obstacle.sentence.en)
@@ -64,7 +64,7 @@ export async function scheduleAndAnnounce(office: Person, params: OfAssessment, 
   return (await readPanels(office, params)).units
 }
 
-/** The same person in the post that came with their invitation. */
+/** Returns the same person, acting in the expert post from their invitation. */
 export async function asExpert(person: Person): Promise<Person> {
   const [invitation] = (await person.call(contract.listMyAssessing)).invitations
   if (invitation === undefined) throw new Error('this person was not invited')

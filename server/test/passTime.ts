@@ -1,13 +1,13 @@
-/** Time passes in a test: the clock goes on, and what runs by itself runs at its hour. */
+/** Advances the test clock and runs background jobs without a worker. */
 import { parseCronItems } from 'graphile-worker'
 import { catchUp, runJobBatch, type App, type Job, setClock, sql, transact } from '#platform'
 
 const minute = 60_000
 const day = 1440 * minute
-/** A job that runs more often than this runs once a day here: a year has half a million minutes. */
+/** A job scheduled more often than this runs only once per simulated day, because a year has half a million minutes. */
 const mostTimesADay = 24
 
-/** Moments at which jobs run by themselves on the day (UTC) that begins at `start`, in order. */
+/** Lists the cron runs of the UTC day that begins at `start`, in order. */
 function runsOn(start: number, jobs: readonly Job[]): { at: number; job: Job }[] {
   return jobs
     .flatMap((job) => {
@@ -28,12 +28,12 @@ function runsOn(start: number, jobs: readonly Job[]): { at: number; job: Job }[]
     .toSorted((a, b) => a.at - b.at)
 }
 
-/** Does a job to its end. @param name `module.verb` */
+/** Runs all batches of a job. @param name `module.verb` */
 export async function runJobToEnd({ jobs, jobsPool }: App, name: string): Promise<void> {
   for (const job of jobs) if (job.name === name) while ((await runJobBatch(jobsPool, job)) === 'again');
 }
 
-/** Does the jobs of this name that were added and wait. */
+/** Removes the queued jobs with this name and runs one batch of each. */
 export async function runQueuedJobs({ jobs, jobsPool }: App, name: string): Promise<void> {
   const added = await transact(jobsPool, (ctx) =>
     ctx.query(sql<{ payload: Record<string, unknown> }>`
@@ -42,7 +42,7 @@ export async function runQueuedJobs({ jobs, jobsPool }: App, name: string): Prom
   for (const job of jobs) if (job.name === name) for (const { payload } of added) await runJobBatch(jobsPool, job, payload)
 }
 
-/** Lets time pass until this moment; projections are caught up after each day. */
+/** Advances the clock to `until`, running cron jobs at their scheduled times. Projections catch up after each day. */
 export async function passTime(app: App, until: Date): Promise<void> {
   const { jobs, jobsPool, projections } = app
   const from = Date.now()

@@ -1,4 +1,4 @@
-/** What stands on a paper, for tests. */
+/** Extracts text from PDFs, for tests. */
 import { inflateSync } from 'node:zlib'
 
 /** Text of a PDF in the order it is written, without spaces, decoded by the fonts' ToUnicode tables as any reader would. */
@@ -28,7 +28,7 @@ export function readPdf(file: Buffer): { text: string; pages: number } {
       if (font !== undefined) table = tables.get(font) ?? new Map<string, string>()
       else
         for (const [, hex = ''] of (shown ?? '').matchAll(/<([0-9a-f]+)>/gi))
-          // The first sign of a font is the box it prints for a character it lacks.
+          // Glyph 0 is the box that a font prints for a missing character.
           for (const code of hex.match(/.{4}/g) ?? []) said += code === '0000' ? '□' : (table.get(code) ?? '?')
     }
     return said.replaceAll(' ', '')

@@ -1,11 +1,11 @@
-/** People of a test: they speak to the house through its contract, with a real session on a real device. */
+/** The API client for tests. It calls operations anonymously, or with a real account, session and device id. */
 import { randomUUID } from 'node:crypto'
 import { type BodyIn, type Operation, type ParamsOf, placeOf, type QueryIn, type ReturnsOf } from '#contract/operation'
 import type { Role } from '#contract/roles'
 import { type App, type Node, sessionCookie, transact } from '#platform'
 import { assertPublishedResponse } from './compatibility/published.ts'
 
-/** What a refused call answers (RFC 9457). */
+/** An error response (RFC 9457). */
 export interface Problem {
   type: string
   title: string
@@ -17,13 +17,13 @@ export interface Problem {
 }
 
 interface Asked<O> {
-  /** The address it comes from; default: this machine. */
+  /** The client's IP address; default: localhost. */
   from?: string
   params?: ParamsOf<O>
   query?: QueryIn<O>
   body?: BodyIn<O> | Buffer
   purpose?: string
-  /** Of the record it asks for. */
+  /** The access secret of the requested record. */
   secret?: string
   language?: 'zh' | 'en'
 }
@@ -31,7 +31,7 @@ interface Asked<O> {
 interface Held {
   accountId: string
   postId: string
-  /** The person's own record among the members, if any. */
+  /** The id of the person's member record, if any. */
   memberId: string | null
   token: string
   deviceId: string
@@ -46,7 +46,7 @@ export class Person {
     this.#held = held
   }
 
-  /** The same person, asking another process of the platform. */
+  /** The same person, calling another instance of the app. */
   on(http: App['http']): Person {
     return new Person(http, this.#held)
   }
@@ -82,27 +82,27 @@ export class Person {
     return this.#held
   }
 
-  /** Headers that say who calls, from which device, in which post. */
+  /** Headers with the session, device and post. */
   get headers(): Record<string, string> {
     const held = this.#held
     return held === undefined ? {} : { cookie: `${sessionCookie}=${held.token}`, 'x-device-id': held.deviceId, 'x-post': held.postId }
   }
 
-  /** Calls an operation and returns its answer. @throws Error with the problem when it was refused */
+  /** Calls an operation and returns the response body. @throws Error with the problem when the call is rejected */
   async call<O extends Operation>(operation: O, asked: Asked<O> = {}): Promise<ReturnsOf<O>> {
     const { status, body } = await this.ask(operation, asked)
     if (status >= 300) throw new Error(`${operation.id} was refused: ${status} ${JSON.stringify(body)}`)
     return body as ReturnsOf<O>
   }
 
-  /** Calls an operation that must be refused and returns the problem. @throws Error when it was let in */
+  /** Calls an operation that must be rejected and returns the problem. @throws Error when the call succeeds */
   async refusal<O extends Operation>(operation: O, asked: Asked<O> = {}): Promise<Problem> {
     const { status, body } = await this.ask(operation, asked)
     if (status < 400) throw new Error(`${operation.id} was not refused: ${status} ${JSON.stringify(body)}`)
     return body as Problem
   }
 
-  /** Calls an operation, whatever it answers. */
+  /** Calls an operation and returns the status and body, whether it succeeds or not. */
   async ask<O extends Operation>(operation: O, asked: Asked<O> = {}): Promise<{ status: number; body: unknown }> {
     const params = (asked.params ?? {}) as Record<string, string>
     const path = placeOf(operation).replaceAll(/:([A-Za-z]+)/g, (_all, name: string) => encodeURIComponent(params[name] ?? ''))
@@ -129,17 +129,17 @@ export class Person {
 }
 
 export interface SignIn {
-  /** With which they sign in. */
+  /** The sign-in phone number; default: a new one. */
   phone?: string
   role: Role
   node: Node
-  /** Default: an invented name; another one for members, since an account without a record is whoever has the same name. */
+  /** The default differs for members, because the two-person rule treats an account without a record as the member of the same name. */
   name?: string
   /** The person's own record, for members. */
   memberId?: string
 }
 
-/** The people of the demo have the first numbers. Was: who came first here was one of them, whose phone then acted in a post nobody knew of. */
+/** Starts above the demo's phone numbers, so that a test person never shares an account with a demo person. */
 let people = 10_000
 
 /** Makes an account with one post and opens a session on a new device, without the one-time code. */
@@ -152,7 +152,7 @@ export async function signInAs(
   const postId = randomUUID()
   return transact(app.jobsPool, async (ctx) => {
     people += 1
-    // Numbers beginning with 199 are nobody's here; the count keeps people of one test apart.
+    // Test phone numbers start with 199; the counter makes them unique.
     const phone = own ?? `199${String(people).padStart(8, '0')}`
     const accountId = await identity.ensureAccount(ctx, { id: randomUUID(), name, phone, subjectId: memberId ?? null })
     await identity.putPost(ctx, { id: postId, accountId, role, nodeId: node.id, from: '2020-01-01', until: null, grantedBy: null })

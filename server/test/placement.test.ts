@@ -1,9 +1,9 @@
 /**
- * The placement and row-level security of tables, read from the catalogue of a migrated database and
- * compared with what the modules declare in tables.ts.
+ * Compares the catalogue of a migrated database with the declarations in each tables.ts: keys, value lists and row-level security.
+ * `placement` is only a declaration; all tables are in one database.
  *
- * Seen to fail: a table without a declaration and one declared twice; `county` taken out of a unique index; a foreign key on `id` alone;
- * a trigger; row-level security taken from members.member; a policy written with `path >= current_setting('app.scope')`.
+ * These tests fail on an undeclared or twice-declared table, a unique index without `county`, a foreign key on `id` alone, a trigger,
+ * members.member without row-level security, or a policy with `path >= current_setting('app.scope')`.
  */
 import pg from 'pg'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -11,7 +11,7 @@ import { createTestApp, type TestApp } from '#test-app'
 import { migrate, migrationFolders, type TableDefinition, platformTables } from '#platform'
 import { intranetModules, modules } from '../intranet.ts'
 
-/** Schemas of others: the queue keeps its own tables, the list of applied migrations is one per database. */
+/** Schemas without declarations: those of the job queue, the migration runner and PostgreSQL. */
 const notOurs = ['graphile_worker', 'migration', 'information_schema', 'pg_catalog', 'public']
 const declared: readonly TableDefinition[] = [...platformTables, ...modules.flatMap((module) => module.tables)]
 const distributed = declared.flatMap((table) => (table.placement === 'distributed' ? [table] : []))
@@ -22,7 +22,7 @@ let owner: pg.Client
 
 beforeAll(async () => {
   testApp = await createTestApp()
-  // With the tables of both zones.
+  // Add the intranet's tables, so that both zones are checked.
   await migrate(testApp.url, migrationFolders(modules))
   owner = new pg.Client({ connectionString: testApp.url })
   await owner.connect()
@@ -35,7 +35,7 @@ afterAll(async () => {
 
 const list = async <Row>(text: string, values: unknown[] = []): Promise<Row[]> => (await owner.query(text, values)).rows as Row[]
 
-describe('placement', () => {
+describe('table declarations', () => {
   test('every table is declared once, and every declared table exists', async () => {
     const tables = await list<{ table: string }>(
       `select n.nspname || '.' || c.relname as table from pg_class c join pg_namespace n on n.oid = c.relnamespace
@@ -51,7 +51,7 @@ describe('placement', () => {
     expect(foreign).toEqual([])
   })
 
-  test('a distributed table has its column, never empty, in the primary key and in every unique index', async () => {
+  test('a table declared as distributed has its non-null key column in the primary key and every unique index', async () => {
     const wrong: string[] = []
     for (const { table, by } of distributed) {
       const indexes = await list<{ name: string; primary: boolean; columns: string[] }>(
@@ -61,18 +61,18 @@ describe('placement', () => {
         [table],
       )
       if (!indexes.some((index) => index.primary)) wrong.push(`${table} has no primary key`)
-      for (const { name, columns } of indexes) if (!columns.includes(by)) wrong.push(`${name} does not carry ${by}`)
+      for (const { name, columns } of indexes) if (!columns.includes(by)) wrong.push(`${name} does not include ${by}`)
       const [column] = await list<{ not_null: boolean }>(
         `select attnotnull as not_null from pg_attribute where attrelid = $1::regclass and attname = $2`,
         [table, by],
       )
-      if (column?.not_null !== true) wrong.push(`${table}.${by} may be empty`)
+      if (column?.not_null !== true) wrong.push(`${table}.${by} is nullable`)
     }
     expect(wrong).toEqual([])
     expect(distributed.length).toBeGreaterThan(12)
   })
 
-  test('a foreign key between distributed tables carries the column; none leads from a reference table to one that is split', async () => {
+  test('a foreign key to a distributed table comes from a distributed table and includes the key column', async () => {
     const keys = await list<{ name: string; from: string; to: string; columns: string[]; targets: string[] }>(
       `select conname as name, replace(conrelid::regclass::text, '"', '') as from, replace(confrelid::regclass::text, '"', '') as to,
          array(select a.attname::text from unnest(conkey) with ordinality k(n, i) join pg_attribute a on a.attrelid = conrelid and a.attnum = k.n order by i) as columns,
@@ -84,15 +84,15 @@ describe('placement', () => {
     const wrong = keys.flatMap(({ name, from, to, columns, targets }) => {
       const [source, target] = [placed.get(from), placed.get(to)]
       if (target?.placement !== 'distributed') return []
-      if (source?.placement !== 'distributed') return [`${name}: ${from} is not split, ${to} is`]
+      if (source?.placement !== 'distributed') return [`${name}: ${from} is not declared as distributed, but ${to} is`]
       const at = columns.indexOf(source.by)
-      return at >= 0 && targets[at] === target.by ? [] : [`${name}: ${from} → ${to} does not carry ${target.by}`]
+      return at >= 0 && targets[at] === target.by ? [] : [`${name}: ${from} → ${to} does not include ${target.by}`]
     })
     expect(wrong).toEqual([])
     expect(keys.length).toBeGreaterThan(5)
   })
 
-  test('a column that holds one of a list of values declares the list, and its check says the same', async () => {
+  test('value-list check constraints equal the declared value lists', async () => {
     const checks = await list<{ column: string; definition: string }>(
       `select n.nspname || '.' || c.relname || '.' || a.attname as column, pg_get_constraintdef(k.oid) as definition
        from pg_constraint k join pg_class c on c.oid = k.conrelid join pg_namespace n on n.oid = c.relnamespace
@@ -111,7 +111,7 @@ describe('placement', () => {
     expect(Object.fromEntries(kept)).toEqual(Object.fromEntries(lists))
   })
 
-  test('there is no trigger anywhere', async () => {
+  test('no table has a trigger', async () => {
     const triggers = await list(
       `select t.tgname, c.oid::regclass::text as table from pg_trigger t join pg_class c on c.oid = t.tgrelid
        join pg_namespace n on n.oid = c.relnamespace where not t.tgisinternal and n.nspname <> all ($1)`,
@@ -121,12 +121,12 @@ describe('placement', () => {
   })
 })
 
-/** Columns by which single persons can be told. */
+/** Matches the names of columns that can identify a person. */
 const tellsPersons =
   '(^|_)(phone|identity|born|ethnicity|gender|landline|leave|actor|speeches)(_|$)|(member|account|subject)_id$|(by|host|recorder|contact)_name$'
 
 describe('personal data', () => {
-  test('stands behind row-level security, or says why not', async () => {
+  test('is not in any table declared as holding no persons', async () => {
     const tables = await list<{ table: string; columns: string[] }>(
       `select c.oid::regclass::text as table, array_agg(a.attname::text) as columns from pg_class c join pg_namespace n on n.oid = c.relnamespace
        join pg_attribute a on a.attrelid = c.oid where c.relkind in ('r', 'p') and a.attnum > 0 and a.attname ~ $1 and n.nspname !~ '^pg_' and n.nspname <> all ($2)
@@ -138,7 +138,7 @@ describe('personal data', () => {
     expect(tables.length).toBeGreaterThan(10)
   })
 
-  test('is closed when nothing is set, and open to the scope and to oneself', async () => {
+  test('is hidden without row-level security settings, and visible within the scope and to its owner', async () => {
     expect(walled).toEqual(expect.arrayContaining(['members.member', 'meetings.attendance']))
     for (const table of walled) {
       const [row] = await list<{ secured: boolean }>('select relrowsecurity as secured from pg_class where oid = $1::regclass', [table])
@@ -237,18 +237,19 @@ describe('personal data', () => {
        insert into dues.entry (county, id, organisation_id, path, organisation_name, kind, on_day, fen, member_id, account_id, by_name, content_hash)
        select county, id, organisation_id, path, '甲村', 'DUES', platform.today(), 20, id, id, '白云芬', '' from members.member`,
     )
-    // Who reported is open to no scope and to no account, only to its token.
+    // A reporter's identity is visible only with the report's token, never by scope or account.
     const sealed = 'reports.reporter'
     const { rows: tokens } = await owner.query<{ id: string }>(
       `insert into ${sealed} (county, id, sealed) select county, id, '' from members.member returning id`,
     )
     expect(await countAs('yigongli_app', sealed, testApp.node('省委').path, `{${tokens[0]?.id}}`)).toBe(0)
-    // So is a rating.
+    // The same applies to a rating.
     const rated = 'ratings.rating'
     await owner.query(`insert into ${rated} (county, id, last_day) select county, id, platform.today() from members.member`)
     expect(await countAs('yigongli_app', rated, testApp.node('省委').path, `{${tokens[0]?.id}}`)).toBe(0)
-    // The walls of an assessment have three sides: the last test of server/modules/appraisal/assessments/sessions.test.ts. Those of a video room open to it alone: rooms.test.ts.
-    // Nothing of the intranet can be written here: that its tables have a wall is asked above, who is let in by accessInside.test.ts.
+    // Assessment policies cover three parties: see the last test of server/modules/appraisal/assessments/sessions.test.ts.
+    // A video room's rows are visible only to that room: see rooms.test.ts.
+    // Intranet rows cannot be written here. Their row-level security is checked above, and access in accessInside.test.ts.
     // The remaining modules test their own policies.
     const elsewhere = [
       'assessments',
@@ -273,13 +274,13 @@ describe('personal data', () => {
     }
   })
 
-  test('is closed again on a connection whose transaction has ended', async () => {
+  test('is hidden again after the transaction that set the scope ends', async () => {
     const client = new pg.Client({ connectionString: testApp.url, options: '-c role=yigongli_app' })
     await client.connect()
     await client.query(`begin; set local app.scope = '${testApp.node('省委').path}'`)
     expect((await client.query('select from members.member')).rowCount).toBe(2)
     await client.query('commit')
-    // Now the setting is an empty string, and a path is always greater: the policy must not compare with it.
+    // The setting is now an empty string. Every path sorts after it, so the policy must not compare with it.
     expect((await client.query('select from members.member')).rowCount).toBe(0)
     await client.end()
   })
@@ -300,7 +301,7 @@ describe('personal data', () => {
   })
 })
 
-/** Rows of a table that this role sees under this setting. */
+/** Counts the rows of a table that this role sees with these settings. */
 async function countAs(role: string, table: string, scope: string | undefined, self: string | undefined): Promise<number> {
   const client = new pg.Client({ connectionString: testApp.url, options: `-c role=${role}` })
   await client.connect()

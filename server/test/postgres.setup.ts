@@ -1,4 +1,4 @@
-/** Before the tests: one PostgreSQL for the run (or yours, TEST_DATABASE_URL), and in it one migrated template that each test file copies. */
+/** Global setup: starts one PostgreSQL server (or uses TEST_DATABASE_URL) and migrates the template database that each test file copies. */
 import { randomBytes } from 'node:crypto'
 import { chmod, mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -18,9 +18,9 @@ declare module 'vitest' {
   }
 }
 
-/** Called by vitest; what it returns is called after the last test. */
+/** Called by vitest. @returns the teardown function */
 export default async function setup(project: TestProject): Promise<() => Promise<void>> {
-  // What is there already was made a little before the tests begin.
+  // Date the template's rows two minutes before the tests start.
   const { CLOCK: moment } = process.env
   if (moment !== undefined) setClock(new Date(Date.parse(moment) - 120_000))
   const server = await givenServer(process.env['TEST_DATABASE_URL'])
@@ -43,7 +43,7 @@ export default async function setup(project: TestProject): Promise<() => Promise
 async function givenServer(url: string | undefined): Promise<{ url: string; stop(): Promise<void> }> {
   if (url !== undefined && url !== '') return { url, stop: () => Promise.resolve() }
   const dataDir = await mkdtemp(join(tmpdir(), 'yigongli-test-'))
-  // mkdtemp makes the folder for us alone; PostgreSQL may run under another account.
+  // mkdtemp gives access only to the current user, and PostgreSQL may run as another user.
   await chmod(dataDir, 0o755)
   const server = await startPostgres({ dataDir, durable: false, sharedBuffers: '128MB' })
   return {

@@ -1,4 +1,4 @@
-/** The server as a process of its own, which a test may kill, and people who reach it over the network. */
+/** Runs the server as a separate process that a test can kill, and connects test clients to it. */
 import type { App } from '#platform'
 import { type Running, startServer } from '../../bench/server.ts'
 
@@ -12,7 +12,7 @@ interface Request {
   payload?: Buffer | object
 }
 
-/** For `Person.on`: what is asked goes to the process. @throws Error when it does not answer */
+/** An adapter for `Person.on` that sends requests to the process over HTTP. A call throws when the process does not respond. */
 export const reach = ({ port }: Running): App['http'] => {
   const inject = async ({ method, url, query, headers, payload }: Request) => {
     const isJson = payload !== undefined && !Buffer.isBuffer(payload)

@@ -1,11 +1,11 @@
 /**
- * What is computed along the way equals what the records say: counters, duties, counts of branches. Asked of every house when its tests are over, so
- * that a change without its event is found wherever it is made.
+ * Checks that derived data (counters, duties, member counts) matches the records. It runs when a test app closes, so any test can reveal a
+ * change that emitted no event.
  */
 import { findDrift } from '#modules/portal/overview'
 import { catchUp, type Context, runJobBatch, type App, sql, transact } from '#platform'
 
-/** Rows that are computed, each as a line. */
+/** Reads the duties and member counts, one string per row. */
 const computed = async (ctx: Context) => {
   const rows = await ctx.query(sql<{ row: string }>`
     select 'duty ' || d::text as row from duties.duty d union all
@@ -13,10 +13,10 @@ const computed = async (ctx: Context) => {
   return rows.map(({ row }) => row)
 }
 
-/** Members whose file and whose history disagree about where they are now. */
+/** Lists the members whose record disagrees with their current affiliation. */
 const misplaced = async (ctx: Context) => {
   const rows = await ctx.query(sql<{ row: string }>`
-    select 'belongs nowhere or elsewhere: ' || m.name || ' ' || m.id as row from members.member m
+    select 'missing or wrong affiliation: ' || m.name || ' ' || m.id as row from members.member m
     left join members.affiliation a on a.county = m.county and a.member_id = m.id and a.valid_to is null
     where (m.membership = 'NORMAL' and m.stage <> 'FORMER' and a.organisation_id is distinct from m.organisation_id)
       or (a.id is not null and (a.organisation_id, a.group_id) is distinct from (m.organisation_id, m.group_id))`)
@@ -42,9 +42,9 @@ export async function assertProjectionsConsistent({ jobsPool, projections, jobs 
     return [
       ...(await misplaced(ctx)),
       ...drift.map((row) => `counter ${JSON.stringify(row)}`),
-      ...kept.filter((row) => !right.includes(row)).map((row) => `kept: ${row}`),
-      ...right.filter((row) => !kept.includes(row)).map((row) => `records say: ${row}`),
+      ...kept.filter((row) => !right.includes(row)).map((row) => `stored: ${row}`),
+      ...right.filter((row) => !kept.includes(row)).map((row) => `expected: ${row}`),
     ]
   })
-  if (differing.length > 0) throw new Error(`what is computed differs from the records:\n${differing.slice(0, 6).join('\n')}`)
+  if (differing.length > 0) throw new Error(`derived data differs from the records:\n${differing.slice(0, 6).join('\n')}`)
 }

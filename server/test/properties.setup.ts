@@ -1,6 +1,6 @@
 /**
- * Before the tests of a file: what is tried by chance. On CI always the same, so that a change is judged by what it changes;
- * elsewhere something new each time. Whatever fails says its seed: `SEED=… npm test` tries it again.
+ * Sets the seed of property tests. It is fixed on CI, so that a change never fails by chance, and random elsewhere. A failure prints its
+ * seed; repeat it with `SEED=… npm test`.
  */
 import fc from 'fast-check'
 

@@ -1,6 +1,6 @@
 /**
- * Every result that was ever told, counted again by other code: PostgreSQL's exact decimals over the raw rows, as they stood at the moment of telling. It knows
- * nothing of rules/appraisal/scoring.ts, and has the numbers of ASSESS-DROP and ASSESS-PANEL written out.
+ * Independently recalculates every assessment result that was sent to a unit, with PostgreSQL's exact decimals and the raw rows as of that
+ * time. It does not use rules/appraisal/scoring.ts, and hard-codes the numbers of ASSESS-DROP and ASSESS-PANEL.
  */
 import { type Context, sql } from '#platform'
 
@@ -18,7 +18,9 @@ export interface Recount {
   counted: Counted
 }
 
-/** `told` and `counted` of each must be equal. @param assessmentId without, of all assessments */
+/**
+ * Returns each result as sent (`told`) and as recalculated (`counted`); they must be equal. @param assessmentId default: all assessments
+ */
 export const recount = (ctx: Context, assessmentId?: string): Promise<Recount[]> =>
   ctx.query(sql<Recount>`
     with told as (

@@ -1,4 +1,4 @@
-/** A resident of 彝人古镇社区 with a phone, and what she sends. */
+/** Submits and tracks reports as a resident of 彝人古镇社区. */
 import { randomBytes, randomUUID } from 'node:crypto'
 import sharp from 'sharp'
 import type { BodyIn } from '#contract/operation'
@@ -11,12 +11,12 @@ import { deskAt } from './offices.ts'
 export const [city, township, community] = ['532301000000', '532301102000', '532301102006']
 
 export const newToken = () => ({ params: { tokenId: randomUUID() }, secret: randomBytes(16).toString('hex') })
-/** Each from a network of their own. */
+/** A random client address, to stay within the rate limit per network. */
 const anyNetwork = () => `10.${[...randomBytes(3)].join('.')}`
 
 export const photoOf = (colour: string) => sharp({ create: { width: 80, height: 60, channels: 3, background: colour } }).jpeg()
 
-/** By default around the middle of the community. */
+/** Creates a grid; by default around the centre of the community. */
 export async function drawGrid(testApp: TestApp, area = community, corners = '101.51,25.04 101.53,25.04 101.53,25.06 101.51,25.06') {
   const { person, organisationId } = await deskAt(testApp, '画格人', area)
   const answers = {

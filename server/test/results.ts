@@ -5,13 +5,13 @@ import * as contract from '#contract/appraisal/results'
 import type { Person } from './person.ts'
 import { readZip } from './zip.ts'
 
-/** At the office. */
+/** `organisationId` is the assessing office. */
 interface OfAssessment {
   organisationId: string
   assessmentId: string
 }
 
-/** At the office or at the unit, whoever acts. */
+/** `organisationId` is the caller's organisation: the office or the unit. */
 interface OfSession {
   organisationId: string
   sessionId: string
@@ -21,7 +21,7 @@ interface OfSession {
 export const makeFinding = (office: Person, at: OfSession, code: string, value: number, reason: string) =>
   office.call(contract.putFinding, { params: { ...at, findingId: randomUUID() }, body: { code, value, reason } })
 
-/** Tells all who are ready, or whose result has changed, in the words that are proposed. @returns how many */
+/** Sends the proposed feedback to every unit whose result is ready or has changed. @returns their count */
 export async function tellAll(office: Person, params: OfAssessment): Promise<number> {
   const { items } = await office.call(contract.listResults, { params })
   const units = items.flatMap(({ sessionId, seen, state }) => (state === 'READY' || state === 'CHANGED' ? [{ sessionId, seen }] : []))
@@ -29,7 +29,7 @@ export async function tellAll(office: Person, params: OfAssessment): Promise<num
   return units.length
 }
 
-/** What a unit sends to appeal against a line. */
+/** Builds a unit's request to appeal against one indicator. */
 export const appealAgainst = ({ organisationId, sessionId }: OfSession, number: number, code: string, grounds: string) => ({
   params: { organisationId, caseId: randomUUID() },
   body: { procedure: 'assessment-appeal', version: 1, answers: { about: { sessionId, number, code }, grounds } },
@@ -37,30 +37,31 @@ export const appealAgainst = ({ organisationId, sessionId }: OfSession, number: 
 
 const lastNumber = async (unit: Person, params: OfSession) => (await unit.call(contract.getOwnResult, { params })).versions.length
 
-/** Against the last version. @returns its case */
+/** Appeals against the latest version of the result. @returns the appeal's case */
 export const appeal = async (unit: Person, at: OfSession, code: string, grounds: string) =>
   unit.call(openCase, appealAgainst(at, await lastNumber(unit, at), code, grounds))
 
 /**
- * A step in an appeal (`uphold` with `corrected` and `reason`; `lift` or `reject` with `reason`) or in what is put right (`finish` with `done`; `verify`).
- * @param organisationId where whoever takes it holds their post
+ * Takes a step in an appeal (`uphold` with `corrected` and `reason`; `lift` or `reject` with `reason`) or in a rectification (`finish` with
+ * `done`; `verify`).
+ * @param organisationId the organisation of the caller's post
  */
 export async function decide(by: Person, organisationId: string, caseId: string, step: string, answers: Record<string, unknown> = {}) {
   const { entries } = await by.call(getCase, { params: { organisationId, caseId } })
   return by.call(takeStep, { params: { organisationId, caseId, entryId: randomUUID() }, body: { step, answers, seen: entries.length } })
 }
 
-/** Whoever heads the unit has no objection: its result is final without waiting. */
+/** Accepts the result as the unit's head, which makes it final immediately. */
 export const acceptResult = async (head: Person, params: OfSession) =>
   head.call(contract.acceptResult, { params, body: { number: await lastNumber(head, params) } })
 
-/** Closes it. @returns the files of its archive */
+/** Closes the assessment. @returns the files of its archive */
 export async function closeAndArchive(office: Person, params: OfAssessment): Promise<Map<string, Buffer>> {
   await office.call(contract.closeAssessment, { params, body: {} })
   return readZip((await office.call(contract.getAssessmentArchive, { params })) as Buffer)
 }
 
-/** The steps of 说明.txt. @param signers the platform's public keys @returns the files that are not as they were signed */
+/** Verifies an archive as 说明.txt describes. @param signers the platform's public keys @returns the files that fail verification */
 export function faultsOfArchive(files: ReadonlyMap<string, Buffer>, signers: readonly string[]): string[] {
   const proof = ['signer.pem', 'SHA256SUMS.sig', 'SHA256SUMS.txt']
   const [signer = Buffer.alloc(0), signature = signer, sums = signer] = proof.map((name) => files.get(name))

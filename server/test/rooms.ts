@@ -1,4 +1,4 @@
-/** People in video rooms, for tests: they call, take a seat and act there through the contract, and sit in the room by its real WebSocket. */
+/** Test participants in video rooms. They call, join and act through the API, and connect over the real WebSocket. */
 import { randomUUID } from 'node:crypto'
 import type { Operation, ReturnsOf } from '#contract/operation'
 import * as rooms from '#contract/core/rooms'
@@ -11,7 +11,7 @@ interface Given {
   body?: unknown
 }
 
-/** Somebody with a seat in a room. */
+/** A client for one seat in a room. */
 export class Sitter {
   readonly person: Person
   readonly seatId: string
@@ -43,7 +43,7 @@ export class Sitter {
     return this.do(rooms.putMessage, { params: { messageId }, body: { text } })
   }
 
-  /** Is in the room, without sound and picture, until `leave`. @param origin of a house that listens */
+  /** Connects to the room without audio or video, until `leave` is called. @param origin base URL of a listening app */
   async sit(origin: string): Promise<Sitting> {
     const [{ id }, { grant }] = await Promise.all([this.sees(), this.do(rooms.getGrant)])
     const socket = new WebSocket(`${origin.replace(/^http/, 'ws')}/api/video/${id}`)
@@ -63,7 +63,7 @@ export class Sitter {
   }
 }
 
-/** What the engine has told a page. */
+/** The latest state received from the video engine. */
 export interface Sitting {
   all: Participant[]
   ending: string | undefined
@@ -73,11 +73,11 @@ export interface Sitting {
 export const enter = async (person: Person, roomId: string, watches = false): Promise<Sitter> =>
   new Sitter(person, await person.call(rooms.enterRoom, { params: { roomId }, body: { watches } }))
 
-/** Calls a place, or who is on duty there. @returns the id of the room */
+/** Calls an organisation, or the person on duty there. @returns the room id */
 export const callPlace = async (caller: Person, organisationId: string, shiftId?: string): Promise<string> =>
   (await caller.call(rooms.putCall, { params: { callId: randomUUID() }, body: { organisationId, ...(shiftId && { shiftId }) } })).roomId
 
-/** What a guest reads from a link. */
+/** Parses a guest's invitation link. */
 export function readLink(url: string): { invitationId: string; secret: string } {
   const { pathname, hash } = new URL(url)
   return { invitationId: pathname.slice(pathname.lastIndexOf('/') + 1), secret: hash.slice(1) }

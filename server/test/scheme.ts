@@ -1,4 +1,4 @@
-/** The scheme of an assessment, through the contract: drafted, changed, commented on, published. */
+/** Drafts, edits, comments on and publishes an assessment scheme through the API. */
 import { randomUUID } from 'node:crypto'
 import { listAssessed } from '#contract/appraisal/assessments'
 import type { BodyIn, ReturnsOf } from '#contract/operation'
@@ -21,7 +21,7 @@ export async function draftScheme(
   return params
 }
 
-/** What the editor sends. @param indicators what is changed of each, by its code */
+/** Builds the request body that the editor sends. @param indicators changes by indicator code */
 export function changed(
   { assessment: { title, scheme }, units, edition }: Work,
   indicators: Record<string, Partial<Saved['scheme']['indicators'][number]>> = {},
@@ -35,7 +35,7 @@ export function changed(
   }
 }
 
-/** The address of a unit in an assessment that it can see. */
+/** Returns a unit's path parameters in an assessment that it can see. */
 export async function addressOfUnit(who: Person, unitId: string, { assessmentId }: Of) {
   const { items } = await who.call(listAssessed, { params: { organisationId: unitId } })
   return { organisationId: unitId, sessionId: items.find(({ id }) => id === assessmentId)?.sessionId ?? '' }
@@ -46,7 +46,7 @@ export async function commentOn(who: Person, unitId: string, of: Of, text: strin
   await who.call(contract.commentOnScheme, { params: await addressOfUnit(who, unitId, of), body: { id: randomUUID(), text } })
 }
 
-/** From a draft without faults to PUBLISHED. @param answeringFor who answers for a unit: they say that it has no comment */
+/** Publishes a draft that has no faults. @param answeringFor returns a unit's representative, who replies with no comment */
 export async function publishAtOnce(office: Person, params: Of, answeringFor: (unitId: string) => Person | Promise<Person>): Promise<Work> {
   const { edition, units } = await office.call(contract.getScheme, { params })
   await office.call(contract.simulateScheme, { params, body: { edition } })

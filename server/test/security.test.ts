@@ -1,6 +1,5 @@
 /**
- * What an attack from outside and inside for an hour found at the doors, each as its kind. Every test here was seen to fail on the house as it was then;
- * what broke stands beside it.
+ * Security regression tests against anonymous and signed-in attackers. The comment above a test names the weakness that it guards against.
  */
 import { randomUUID } from 'node:crypto'
 import { readdir, stat } from 'node:fs/promises'
@@ -29,7 +28,7 @@ import { beginThemeDay, holdThemeDay } from './gathering.ts'
 import { memberBody, registerMembers } from './membership.ts'
 
 let testApp: TestApp
-/** The operator's gateway: while it is held, nothing is accepted. */
+/** A mock SMS gateway. While `isSlow` is set, every send blocks until `release` is called. */
 const gateway = { held: [] as (() => void)[], isSlow: false, sent: [] as { phone: string; text: string }[] }
 const release = () => {
   gateway.isSlow = false
@@ -57,7 +56,7 @@ let numbers = 0
 const number = () => `197${String((numbers += 1)).padStart(8, '0')}`
 const codeFor = (phone: string) => /\d{6,}/.exec(gateway.sent.findLast((message) => message.phone === phone)?.text ?? '')?.[0] ?? ''
 
-/** Somebody with an account; their phone signs in as a browser does and keeps its cookies. */
+/** Creates an account with a recorder post. @returns its phone number */
 async function owner() {
   const phone = number()
   const guard = await testApp.signIn('SECURITY_ADMIN', '省委')
@@ -66,7 +65,7 @@ async function owner() {
   return phone
 }
 
-/** So many accounts, each with a number. */
+/** Creates `count` accounts. @returns their phone numbers */
 const owners = (count: number) =>
   testApp.inside(async (ctx) => {
     const phones = Array.from({ length: count }, number)
@@ -109,24 +108,24 @@ class Browser {
   }
 }
 
-describe('slow work holds no connection', () => {
-  // Was: a gateway that takes a second was waited for inside the transaction; 40 strangers held every connection, and the signed-in got 503.
-  test('40 strangers wait for a slow gateway, and neither they nor the signed-in notice', async () => {
+describe('slow work holds no database connection', () => {
+  // Waiting for the gateway inside the transaction would let 40 anonymous requests hold every connection.
+  test('a slow SMS gateway delays neither 40 code requests nor signed-in users', async () => {
     const person = await testApp.signIn('RECORDER', '甲村党支部')
     const phones = await owners(40)
     gateway.isSlow = true
     const asked = await Promise.all(phones.map((phone, n) => testApp.stranger.ask(requestCode, { body: { phone }, from: `10.1.0.${n}` })))
     expect(new Set(asked.map(({ status }) => status))).toEqual(new Set([200]))
-    expect(gateway.held.length, 'the gateway has taken none yet').toBe(40)
+    expect(gateway.held.length, 'all sends are still blocked').toBe(40)
     expect((await person.ask(me)).status).toBe(200)
     const waiting = () => testApp.inside((ctx) => ctx.query(sql`select from platform.outgoing`))
-    expect(await waiting(), 'written down until the gateway has them').toHaveLength(40)
+    expect(await waiting(), 'queued until the gateway accepts them').toHaveLength(40)
     release()
     await expect.poll(waiting).toEqual([])
   })
 
-  // Was: one queue for all; whoever had the right password stood behind 60 wrong ones for 15 seconds.
-  test('60 wrong passwords from one place delay only those who send them', async () => {
+  // With one FIFO queue, a correct password would wait 15 seconds behind 60 wrong ones.
+  test('60 wrong passwords from one network delay only that network', async () => {
     const phone = await owner()
     const phone2 = new Browser('10.2.0.1')
     expect((await phone2.enterByCode(phone)).status).toBe(200)
@@ -143,22 +142,22 @@ describe('slow work holds no connection', () => {
   })
 })
 
-describe('an owner gets in whatever strangers do', () => {
-  // Was: one budget for a number and one for an address; a thousand requests shut out everybody behind the same proxy.
-  test('a thousand code requests from the same address shut out nobody who has signed in before', async () => {
+describe('attackers cannot lock an owner out', () => {
+  // A single limit per number and per address would let one client lock out all users behind the same proxy.
+  test('a known device can sign in after its network has used up the limit for codes', async () => {
     const phone = await owner()
     const known = new Browser('10.3.0.1')
     expect((await known.enterByCode(phone)).status).toBe(200)
     await testApp.inside((ctx) =>
       ctx.query(sql`update platform.attempt set count = 100000 where kind like 'code%' and kind <> 'code-known'`),
     )
-    expect(await new Browser('10.3.0.1').askCode(phone), 'a stranger at that address').toMatchObject({ status: 429 })
+    expect(await new Browser('10.3.0.1').askCode(phone), 'an unknown device at that address').toMatchObject({ status: 429 })
     expect((await known.ask('POST', '/sign-out')).status).toBe(200)
     expect((await known.enterByCode(phone)).status, 'the owner, on the phone they always use').toBe(200)
   })
 
-  // Was: twenty requests an hour from anywhere, and a new phone got no code until the next hour, fifty and it got none until the next day.
-  test('however often strangers ask for a code, its owner gets in on a new phone, and is not flooded with messages', async () => {
+  // Otherwise 20 requests would lock out a new phone for an hour, and 50 for a day.
+  test('after 70 code requests by others, the owner can sign in on a new phone and has received only 21 messages', async () => {
     const [phone = ''] = await owners(1)
     const statuses = new Set<number>()
     for (let n = 0; n < 70; n += 1) statuses.add((await new Browser(`10.10.${n % 35}.1`).askCode(phone)).status)
@@ -166,26 +165,26 @@ describe('an owner gets in whatever strangers do', () => {
     const mine = new Browser('10.10.0.1')
     expect((await mine.enterByCode(phone)).status).toBe(200)
     expect(gateway.sent.filter((message) => message.phone === phone).length, 'twenty short ones and a long one').toBe(21)
-    expect((await new Browser('10.10.0.2').enter(phone, { code: codeFor(phone) })).status, 'it is spent').toBe(401)
+    expect((await new Browser('10.10.0.2').enter(phone, { code: codeFor(phone) })).status, 'the code is used up').toBe(401)
   })
 
-  // Was: a phone that had been signed out from elsewhere went on guessing with the budget of its owner.
-  test('a phone that its owner has signed out from elsewhere is a stranger', async () => {
+  // Otherwise a lost phone could keep guessing passwords with the limit of a known device.
+  test('a device whose session was revoked counts as unknown', async () => {
     const phone = await owner()
     const [lost, mine] = [new Browser('10.11.0.1'), new Browser('10.11.0.2')]
     for (const browser of [lost, mine]) expect((await browser.enterByCode(phone)).status).toBe(200)
     const guess = (browser = lost) => browser.enter(phone, { password: 'a guess' })
     await guess(new Browser('10.11.0.1'))
     await testApp.inside((ctx) => ctx.query(sql`update platform.attempt set count = 100000 where kind like 'try%' and kind <> 'try-known'`))
-    expect((await guess()).status, 'with its own budget').toBe(401)
+    expect((await guess()).status, 'limit of a known device').toBe(401)
     const sessions = await testApp.inside((ctx) =>
       ctx.query(sql<{ id: string }>`select id from platform.session where device_id = ${lost.deviceId}`),
     )
     expect((await mine.ask('DELETE', `/me/sessions/${sessions[0]?.id}`)).status).toBe(200)
-    expect((await guess()).status, 'with that of strangers').toBe(429)
+    expect((await guess()).status, 'limit of unknown devices').toBe(429)
   })
 
-  test('behind a proxy each is counted by their own address, and nobody may choose one', async () => {
+  test('rate limits use X-Forwarded-For only from a trusted proxy', async () => {
     const ask = (forwarded: string, remoteAddress: string) =>
       testApp.app.http.inject({
         method: 'POST',
@@ -204,15 +203,15 @@ describe('an owner gets in whatever strangers do', () => {
       ctx.query(sql<{ count: number }>`select count from platform.attempt where kind = 'code-network'`),
     )
     expect(counted.map(({ count }) => count)).toEqual([1, 1, 1])
-    expect((await ask('10.9.0.99', '203.0.113.7')).statusCode, 'a stranger who names another address').toBe(200)
+    expect((await ask('10.9.0.99', '203.0.113.7')).statusCode, 'a forged header from an untrusted client').toBe(200)
     const again = await testApp.inside((ctx) =>
       ctx.query(sql<{ count: number }>`select count from platform.attempt where kind = 'code-network'`),
     )
     expect(again.map(({ count }) => count).toSorted((a, b) => a - b)).toEqual([1, 1, 2])
   })
 
-  // Was: ten wrong codes from anywhere locked out whoever had the right password.
-  test('ten wrong codes and passwords of strangers do not shut out the owner, nor spend the code they asked for', async () => {
+  // With a shared limit, ten wrong codes from any client would block the correct password.
+  test('wrong codes and passwords from another device neither lock out the owner nor invalidate their code', async () => {
     const phone = await owner()
     const known = new Browser('10.4.0.1')
     await known.enterByCode(phone)
@@ -229,7 +228,7 @@ describe('an owner gets in whatever strangers do', () => {
     expect((await new Browser('10.4.0.2').enter(phone, { password: 'right password' })).status, 'on a new device elsewhere too').toBe(200)
   })
 
-  test('guessing from many places leads nowhere', async () => {
+  test('password guesses from many networks stop after 20 attempts', async () => {
     const phone = await owner()
     let tried = 0
     for (let n = 0; n < 60; n += 1) {
@@ -240,9 +239,9 @@ describe('an owner gets in whatever strangers do', () => {
   })
 })
 
-describe('a sensitive act asks for a fresh proof', () => {
-  // Was: a minute at an open phone was enough to set a first password, which its owner could neither change nor remove.
-  test('an open phone is not its owner; the owner can always take a password back', async () => {
+describe('a sensitive operation requires recent authentication', () => {
+  // Otherwise a person with an unlocked phone could set a password that the owner cannot change or remove.
+  test('setting a password needs re-authentication, and the owner can remove it without knowing it', async () => {
     const phone = await owner()
     const open = new Browser('10.7.0.1')
     await open.enterByCode(phone)
@@ -257,22 +256,22 @@ describe('a sensitive act asks for a fresh proof', () => {
     const mine = new Browser('10.7.0.2')
     expect((await mine.enterByCode(phone)).status).toBe(200)
     expect((await mine.ask('DELETE', '/me/password')).status, 'without knowing it').toBe(200)
-    expect((await open.ask('GET', '/me')).status, 'and other devices are out').toBe(401)
+    expect((await open.ask('GET', '/me')).status, 'other devices are signed out').toBe(401)
     expect((await new Browser('10.7.0.3').enter(phone, { password: 'a password of my own' })).status).toBe(401)
   })
 
-  test('so says the contract of every such act', () => {
+  test('the contract requires it to set a password or grant a post, but not to re-authenticate or sign out', () => {
     for (const operation of [setPassword, grantPost]) expect(operation.access).toMatchObject({ fresh: true })
     for (const operation of [prove, requestProof, listSessions, signOut]) expect(operation.access).toEqual({ self: true })
   })
 })
 
-/** What the members of this test are. */
+/** The default status of members in these tests. */
 const member = { stage: 'FULL', membership: 'NORMAL', reason: '录错了' } as const
 
-describe('a post ends with the membership it follows from', () => {
-  // Was: an expelled member went on reading minutes, roster and shelf.
-  test('an expelled secretary reads nothing from the same moment; taken back, they are a member again and no secretary', async () => {
+describe('posts end with the membership', () => {
+  // Otherwise an expelled member could keep reading minutes, the roster and offline data.
+  test('an expelled secretary loses access immediately, and regains only the member post when reinstated', async () => {
     const branch = testApp.node('甲村党支部')
     const [memberId = ''] = await testApp.addMembers(branch, 1)
     const expelled = await testApp.signIn('BRANCH_SECRETARY', branch, { memberId })
@@ -287,15 +286,15 @@ describe('a post ends with the membership it follows from', () => {
     expect((await expelled.call(me)).posts).toEqual([])
     await put({})
     expect((await expelled.call(me)).posts).toMatchObject([{ role: 'MEMBER' }])
-    // Was: “已出党” alone, which is what a secretary chooses, left everything open.
+    // Setting only the stage to “已出党”, as secretaries usually do, must also end the posts.
     await put({ stage: 'FORMER' })
     expect((await expelled.call(me)).posts).toEqual([])
   })
 })
 
-describe('what reaches far takes two people', () => {
-  // Was: a secretary who suspended a member took the town's administrator, or the auditor of the province, out of office alone.
-  test('a branch does not end the posts of its superiors by way of the membership', async () => {
+describe('high-impact changes need two people', () => {
+  // Otherwise a secretary could remove a township administrator or the provincial auditor by suspending their membership.
+  test('a branch cannot suspend a member who holds a post at a superior organisation', async () => {
     const [memberId = ''] = await testApp.addMembers('甲村党支部', 1)
     const chief = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委', { memberId })
     const secretary = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部')
@@ -311,8 +310,8 @@ describe('what reaches far takes two people', () => {
     expect((await chief.call(me)).posts).toMatchObject([{ role: 'COMMITTEE_ADMIN' }])
   })
 
-  // Was: what a member may read at a host is no office, and kept the home branch from expelling them; of two accounts of one person one was looked at.
-  test('a guest elsewhere is expelled at home at once, with every account; an office on a second account is seen too', async () => {
+  // A guest post is not an office, so it must not block the expulsion. All of a person's accounts must be checked.
+  test('expulsion ends guest posts and covers all accounts, but a higher office on any account blocks it', async () => {
     const secretary = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部')
     const superior = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委')
     const expel = async (memberId: string) => {
@@ -320,7 +319,7 @@ describe('what reaches far takes two people', () => {
       const body = { ...member, membership: 'TERMINATED' as const }
       const alone = await secretary.ask(putStanding, { params, body })
       if ((alone.body as Problem).code === 'ASK_SUPERIOR') return alone
-      // Was: a branch expelled somebody by one choice in a list, and nobody was told.
+      // A branch must not be able to expel a member on its own.
       expect(alone).toMatchObject({ status: 409, body: { code: 'AGREEMENT_NEEDED' } })
       await withApproval(superior, () => secretary.call(putStanding, { params, body }))
       return secretary.ask(putStanding, { params, body })
@@ -344,8 +343,9 @@ describe('what reaches far takes two people', () => {
     expect(await expel(officer)).toMatchObject({ status: 409, body: { code: 'ASK_SUPERIOR' } })
   })
 
-  // Was: “发展对象” in the place of “正式党员” took the membership all the same, and another number made the record somebody else's.
-  test("a branch takes nobody's vote, nor their record, by another field either", async () => {
+  // An earlier stage (“发展对象” instead of “正式党员”) also ends the membership, and a new identity number gives the record to another
+  // person.
+  test("lowering a member's stage or changing their identity number needs approval", async () => {
     const [memberId = ''] = await testApp.addMembers('甲村党支部', 1)
     const secretary = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部')
     const params = { organisationId: testApp.node('甲村党支部').id, memberId }
@@ -360,8 +360,8 @@ describe('what reaches far takes two people', () => {
     expect(await secretary.call(getMember, { params })).toMatchObject({ version, stage: 'FULL', membership: 'NORMAL' })
   })
 
-  // Was: the town read “王去世不再是党员” and agreed, and 李清白 was out; and whoever was to leave put it off by a new address each time.
-  test('who agrees reads the name on record, and a change of the record meanwhile hinders nothing', async () => {
+  // Otherwise the approver could read “王去世不再是党员” and expel 李清白, or an edit of the address could delay the expulsion.
+  test('the approver sees the stored name, and a later edit of the record does not block the approval', async () => {
     const branch = testApp.node('甲村党支部')
     const secretary = await testApp.signIn('BRANCH_SECRETARY', branch)
     const identityNumber = memberBody().identityNumber
@@ -376,8 +376,8 @@ describe('what reaches far takes two people', () => {
     expect(await secretary.call(getMember, { params })).toMatchObject({ name: '李清白', address: '别处', membership: 'TERMINATED' })
   })
 
-  // Was: agreed to “add a full stop”, and done was the loss of a correction that had come meanwhile. An agreement that did nothing was good once more.
-  test('what is done is what was agreed to, once', async () => {
+  // Otherwise approving a punctuation fix could overwrite a correction that was made in the meantime.
+  test('an approval is rejected if the effect of the request has changed', async () => {
     const branch = testApp.node('甲村党支部')
     const [secretary, other] = [await testApp.signIn('BRANCH_SECRETARY', branch), await testApp.signIn('RECORDER', branch)]
     const params = await holdThemeDay(other, secretary, branch)
@@ -386,7 +386,7 @@ describe('what reaches far takes two people', () => {
       body: { field: 'minutes' as const, new: text, reason },
     })
     const [stop, votes] = [correct('学习了新党章！', '标点'), correct('学习了新党章。反对2票。', '漏记')]
-    // Was: “理由：漏记对方已经收到提醒”, two sentences as one.
+    // The reason needs a full stop, or the message would read “理由：漏记对方已经收到提醒”.
     for (const asked of [stop, votes]) {
       const detail = expect.stringContaining(`理由：${asked.body.reason}。对方已经收到提醒`) as string
       expect(await secretary.refusal(amendGathering, asked)).toMatchObject({ code: 'AGREEMENT_NEEDED', detail })
@@ -399,8 +399,8 @@ describe('what reaches far takes two people', () => {
     expect(await secretary.call(getGathering, { params })).toMatchObject({ minutes: '学习了新党章。反对2票。' })
   })
 
-  // Was: one security administrator granted himself a province-wide post through his second number and read 28,670 members.
-  test('a second number gets no post that another person has not agreed to, and cannot agree itself', async () => {
+  // Otherwise a security administrator could grant a province-wide post to their own second number and read all members.
+  test('a security administrator cannot give a second number access to members without approval', async () => {
     const guard = await testApp.signIn('SECURITY_ADMIN', '省委')
     const secondNumber = number()
     const province = testApp.node('省委')
@@ -408,7 +408,7 @@ describe('what reaches far takes two people', () => {
       const params = { organisationId: at.id, postId: randomUUID() }
       return guard.ask(grantPost, { params, body: { phone, name: '李阿普', role, from: '2026-01-01', until: null } })
     }
-    expect((await grant('BRANCH_SECRETARY', testApp.node('乙村党支部'))).status, 'of a branch to which nobody belongs yet').toBe(200)
+    expect((await grant('BRANCH_SECRETARY', testApp.node('乙村党支部'))).status, 'of a branch without members').toBe(200)
     for (const role of ['ORG_DEPARTMENT', 'BRANCH_SECRETARY'] as const)
       expect(await grant(role), `${role} of the province`).toMatchObject({ status: 409, body: { code: 'AGREEMENT_NEEDED' } })
     const second = new Browser('10.8.0.1')
@@ -422,23 +422,23 @@ describe('what reaches far takes two people', () => {
     const [first, next] = ['组织部管理员', '支部书记'].map((role) => others.find(({ about }) => about.zh.includes(`担任省委的${role}`)))
     const decide = (id: string | undefined, body: { agreed: boolean; reason?: string }) =>
       department.ask(decideAgreement, { params: { agreementId: id ?? '' }, body })
-    expect(await decide(first?.id, { agreed: false }), 'a refusal says why').toMatchObject({ status: 400 })
+    expect(await decide(first?.id, { agreed: false }), 'a rejection needs a reason').toMatchObject({ status: 400 })
     expect(await decide(first?.id, { agreed: false, reason: '不认识此人' })).toMatchObject({ status: 200, body: { state: 'REFUSED' } })
     expect(await decide(next?.id, { agreed: true })).toMatchObject({ status: 200, body: { state: 'DONE' } })
     const posts = await testApp.inside((ctx) =>
       ctx.query(sql`select from platform.post where node_id = ${province.id} and granted_by = ${guard.accountId}`),
     )
     expect(posts, 'one of two').toHaveLength(1)
-    // Was: granted branch by branch, the second number read the province all the same.
+    // Otherwise the second number could collect posts branch by branch.
     expect(await grant('BRANCH_SECRETARY', testApp.node('丙村党支部')), 'of a second branch').toMatchObject({ status: 409 })
-    // Was: branch by branch he read 1,242 members in three seconds, each time as the secretary whom he had made and ended alone.
+    // Otherwise the administrator could read each branch's members by creating a temporary secretary there.
     expect(await grant('BRANCH_SECRETARY', testApp.node('甲村党支部'), number())).toMatchObject({
       status: 409,
       body: { code: 'AGREEMENT_NEEDED' },
     })
   })
 
-  test('those who may agree are told at once, and whoever asked hears of it', async () => {
+  test('approvers are notified of a request, and the requester of the decision', async () => {
     const guard = await testApp.signIn('SECURITY_ADMIN', '省委')
     const colleague = await testApp.signIn('SECURITY_ADMIN', '省委')
     const params = { organisationId: testApp.node('乙县委').id, postId: randomUUID() }
@@ -454,9 +454,9 @@ describe('what reaches far takes two people', () => {
   })
 })
 
-describe("looking beyond one's scope leaves a trace, also when it is refused", () => {
-  // Was: 200 identity numbers tried, unlimited and unrecorded; each refusal told who is a member.
-  test('whoever tries identity numbers is stopped, and those who were looked for see it', async () => {
+describe('out-of-scope lookups are recorded even when rejected', () => {
+  // Each rejection reveals that the number belongs to a member, so attempts must be limited and audited.
+  test("probing identity numbers stops after ten attempts and appears in the member's access log", async () => {
     const [theirs = ''] = await testApp.addMembers('丙村党支部', 1)
     const superior = await testApp.signIn('ORG_DEPARTMENT', '省委')
     const { identityNumber } = await superior.call(revealIdentity, {
@@ -473,15 +473,15 @@ describe("looking beyond one's scope leaves a trace, also when it is refused", (
         ),
       )
     expect(codes).toEqual([...Array.from({ length: 10 }, () => 'IDENTITY_NUMBER_TAKEN'), 'TOO_MANY_ATTEMPTS', 'TOO_MANY_ATTEMPTS'])
-    // Was: beyond the limit a number of nobody was still taken, which told them apart.
+    // Over the limit, an unused number must be rejected too, or the response would still reveal membership.
     await expect(registerMembers(curious, testApp.node('甲村党支部'), 1)).rejects.toThrow('TOO_MANY_ATTEMPTS')
     const seen = await testApp.signIn('MEMBER', '丙村党支部', { memberId: theirs })
     const { items } = await seen.call(listWhoLooked)
-    // Was: each a row of its own, and a hundred of them pushed out the one that matters.
+    // Attempts are grouped, so that a hundred rows cannot push an important one off the list.
     expect(items.filter(({ operation }) => operation === 'members.putMember').map(({ times }) => times)).toContain(10)
   })
 
-  test('a number of a pass that is tried counts too', async () => {
+  test('guessing pass numbers is rate-limited', async () => {
     const host = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委')
     const tried = new Set<number>()
     for (let n = 0; n < 62; n += 1) {
@@ -496,7 +496,7 @@ describe("looking beyond one's scope leaves a trace, also when it is refused", (
   })
 })
 
-describe('whoever asks for much waits behind themselves', () => {
+describe('expensive requests delay only their sender', () => {
   let secretary: Person
   let params: { organisationId: string; gatheringId: string }
   beforeAll(async () => {
@@ -506,8 +506,8 @@ describe('whoever asks for much waits behind themselves', () => {
     params = (await beginThemeDay(secretary, branch)).params
   })
 
-  // Was: 46 papers asked by one member filled every place; all others got 503.
-  test('46 papers of one member, and another gets theirs', async () => {
+  // Otherwise one user could fill the queue, and all others would get 503.
+  test('a user gets a document while another user requests 46', async () => {
     const other = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部')
     const ask = (person: Person) => person.ask(getPaper, { params, query: { kind: 'SIGN_IN_SHEET' } })
     const many = Array.from({ length: 46 }, () => ask(secretary))
@@ -517,8 +517,8 @@ describe('whoever asks for much waits behind themselves', () => {
     expect(statuses.filter((status) => status === 503).length, 'the rest are asked to wait').toBeGreaterThan(20)
   })
 
-  // Was: one picture of 49 megapixels held a place for 24 seconds.
-  test('a picture of 49 megapixels is made small, and a small one of somebody else need not wait for it', async () => {
+  // Without downscaling, one 49-megapixel image holds a queue slot for 24 seconds.
+  test("uploads of 49-megapixel images succeed and do not block another user's small image", async () => {
     const plain = (side: number) =>
       sharp({ create: { width: side, height: side, channels: 3, background: '#888' } })
         .png()
@@ -526,7 +526,7 @@ describe('whoever asks for much waits behind themselves', () => {
     const [large, small] = await Promise.all([plain(7000), plain(50)])
     const other = await testApp.signIn('MEMBER', '甲村党支部')
     const put = (person: Person, body: Buffer) => person.ask(putFile, { params: { fileId: randomUUID() }, query: { name: 'a.png' }, body })
-    // Three of them, so that a slow moment on this machine does not decide who is first.
+    // Three uploads, so that a short stall of the machine cannot change the result.
     let done = 0
     const before = [1, 2, 3].map(() => put(secretary, large).finally(() => done++))
     expect((await put(other, small)).status).toBe(200)
@@ -535,9 +535,9 @@ describe('whoever asks for much waits behind themselves', () => {
   })
 })
 
-describe('what is signed comes from the configuration', () => {
-  // Was: without PUBLIC_URL the Host header of a request became the issuer of a signed pass.
-  test('a request cannot name the issuer', async () => {
+describe('signed values come from the configuration', () => {
+  // Even without PUBLIC_URL, the Host header must not become the issuer of a signed pass.
+  test('Host headers do not change the pass issuer', async () => {
     const answer = await testApp.app.http.inject({
       url: '/.well-known/jwt-vc-issuer',
       headers: { host: 'evil.example', 'x-forwarded-host': 'evil.example' },
@@ -547,10 +547,10 @@ describe('what is signed comes from the configuration', () => {
   })
 })
 
-describe('text and depth are judged at the door', () => {
+describe('input is checked at the request boundary', () => {
   const title = '主题\u0007党日\u202E\u0000'
-  // Was: a control character in a title broke the Excel file; JSON nested 5,000 deep in an act answered 500.
-  test('what nobody sees is taken out, whatever the operation; what cannot be kept is named', async () => {
+  // A control character in a title would corrupt the Excel export.
+  test('invisible characters are removed, and unstorable ones give a field error', async () => {
     const secretary = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部')
     const put = (said: string) =>
       testApp.app.http.inject({
@@ -566,13 +566,13 @@ describe('text and depth are judged at the door', () => {
       })
     expect((await put(title)).json()).toMatchObject({ code: 'INVALID', fields: [{ path: 'body.title' }] })
     expect((await put(title.replace('\0', ''))).json()).toMatchObject({ title: '主题党日' })
-    // Was: what has no width was kept, and “曾志强” with it in was another name that nobody found.
+    // A zero-width character inside “曾志强” would make the name impossible to find.
     const [nothing, joint] = ['\u200B\u2060\u00AD\u200D\uFE0F\u3164', '👨\u200D👩\u200D👧❤\uFE0F']
     expect((await put(`曾${nothing}志强${joint}${nothing}`)).json()).toMatchObject({ title: `曾志强${joint}` })
     expect((await put(nothing)).json()).toMatchObject({ code: 'INVALID', fields: [{ path: 'body.title' }] })
   })
 
-  test('an act with anything nested 5,000 deep is refused by name', async () => {
+  test('an offline command nested 5,000 levels deep gives a validation error', async () => {
     const person = await testApp.signIn('MEMBER', '甲村党支部')
     const deep = `{"operation":"x","seq":1,"deviceAt":"2026-01-01T00:00:00Z","body":${'['.repeat(5000)}${']'.repeat(5000)}}`
     const answer = await testApp.app.http.inject({
@@ -584,8 +584,8 @@ describe('text and depth are judged at the door', () => {
     expect(answer.json()).toMatchObject({ status: 400, code: 'INVALID' })
   })
 
-  // Was: bodies were read and judged before it was known who sent them: a stranger with 16 connections stopped the whole platform.
-  test('what is too much is refused before it is read, and in a short answer', async () => {
+  // If bodies were parsed before authentication, an anonymous client with 16 connections could stall the app.
+  test('oversized and unauthenticated bodies are rejected before parsing, and error responses stay short', async () => {
     const person = await testApp.signIn('MEMBER', '甲村党支部')
     const fields = (count: number) => `{${Array.from({ length: count }, (_, n) => `"k${n}":1`).join()}}`
     const send = async (url: string, payload: string, headers = {}) => {
@@ -598,15 +598,14 @@ describe('text and depth are judged at the door', () => {
       return { status: answer.statusCode, length: answer.body.length }
     }
     expect(await send('/api/sign-in/code', fields(8000))).toMatchObject({ status: 413 })
-    expect(await send('/api/me/proof/code', '{"half', {}), 'unread from a stranger').toMatchObject({ status: 401 })
+    expect(await send('/api/me/proof/code', '{"half', {}), 'an anonymous body is not parsed').toMatchObject({ status: 401 })
     for (const count of [8000, 60_000]) {
       const { status, length } = await send('/api/me/proof', fields(count), person.headers)
       expect([status, length < 5000], `${length} characters`).toEqual([400, true])
     }
   })
 
-  // Was: files that people had sent could be read by every account of the machine.
-  test('files are for the platform alone', async () => {
+  test('other users of the operating system cannot access uploaded files', async () => {
     const folder = join(testApp.dataDir, 'files')
     const found = await readdir(folder, { recursive: true })
     expect(found.length).toBeGreaterThan(0)
@@ -614,9 +613,9 @@ describe('text and depth are judged at the door', () => {
   })
 })
 
-describe('one person holds up nobody else', () => {
-  // Was: sixty lists of one person held every connection; everybody's lists waited for them.
-  test('sixty lists of one person wait for each other, and another gets theirs', async () => {
+describe('one client cannot block others', () => {
+  // Without a limit per user, these requests would hold every database connection.
+  test('60 blocked list requests from one user do not block another user', async () => {
     const [busy, other] = [await testApp.signIn('BRANCH_SECRETARY', '甲村党支部'), await testApp.signIn('BRANCH_SECRETARY', '乙村党支部')]
     const pool = openPool(testApp.url, 'owner', 1)
     const [locked, done] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()]
@@ -635,8 +634,8 @@ describe('one person holds up nobody else', () => {
     expect(new Set((await Promise.all(many)).map(({ status }) => status)), 'none is refused').toEqual(new Set([200]))
   })
 
-  // Was: four hundred codes for made-up numbers went first, and those of real people waited for the next minutes.
-  test('to numbers of nobody few codes leave for one place, and the answer is the same', async () => {
+  // Otherwise codes for invented numbers would delay those of real users by minutes.
+  test('at most 200 codes from one network go to unregistered numbers, with an identical response', async () => {
     const [phone = ''] = await owners(1)
     const ask = (to: string) => testApp.stranger.ask(requestCode, { body: { phone: to }, from: '10.12.0.1' })
     const nobodys = Array.from({ length: 210 }, number)
@@ -647,7 +646,7 @@ describe('one person holds up nobody else', () => {
     await expect.poll(() => gateway.sent.filter((message) => nobodys.includes(message.phone)).length).toBe(200)
   })
 
-  test('seventy codes asked from one place wait for each other at the gateway, and another leaves at once', async () => {
+  test('70 codes from one network queue at a slow gateway, while a code from another network is sent immediately', async () => {
     const [mine = '', ...theirs] = await owners(71)
     const sent = () => gateway.sent.filter(({ phone }) => theirs.includes(phone)).length
     gateway.isSlow = true
@@ -656,7 +655,7 @@ describe('one person holds up nobody else', () => {
     await expect.poll(() => codeFor(mine)).not.toBe('')
     expect(sent()).toBeLessThan(70)
     release()
-    await expect.poll(sent, { message: 'the rest leaves without the worker' }).toBe(70)
+    await expect.poll(sent, { message: 'the rest are sent without the worker' }).toBe(70)
   })
 })
 
@@ -667,8 +666,8 @@ describe('over real connections', () => {
     port = (testApp.app.http.server.address() as AddressInfo).port
   })
 
-  // Was: each was read as far as it came and kept, however many one person had begun.
-  test('uploads that are never finished are refused before they are read; others send theirs', async () => {
+  // Without a quota per user, unfinished uploads could fill the memory.
+  test("unfinished uploads over a user's quota are rejected unread, and other users can still upload", async () => {
     const [slow, other] = [await testApp.signIn('MEMBER', '甲村党支部'), await testApp.signIn('MEMBER', '甲村党支部')]
     const send = (person: Person, length: number) => {
       const path = `/api/files/${randomUUID()}?name=a.txt`
@@ -685,18 +684,17 @@ describe('over real connections', () => {
     expect(await Promise.race(begun.map(answerTo)), 'the third').toBe(503)
     const theirs = send(other, 2 * megabytes)
     theirs.end(Buffer.alloc(2 * megabytes - 1, 'x'))
-    expect(await answerTo(theirs), 'read and judged').toBe(415)
+    expect(await answerTo(theirs), 'read and validated').toBe(415)
     for (const sending of begun) sending.destroy()
     const again = async () => {
       const sending = send(slow, 20 * megabytes)
       sending.end(Buffer.alloc(20 * megabytes - 1, 'x'))
       return answerTo(sending)
     }
-    await expect.poll(again, { message: 'there is room again' }).toBe(415)
+    await expect.poll(again, { message: 'the quota is released' }).toBe(415)
   })
 
-  // Was: a stream went on for minutes after its listener had signed out.
-  test('a stream ends with the sign-in it began with', async () => {
+  test('an event stream ends when its user signs out', async () => {
     const listener = await testApp.signIn('ORG_DEPARTMENT', '省委')
     const path = followHappenings.path.replace(':organisationId', testApp.node('省委').id)
     const answer = await fetch(`http://127.0.0.1:${port}/api${path}`, { headers: listener.headers })

@@ -1,4 +1,4 @@
-/** A session of an assessment, through the contract: held, marked, calibrated and settled. */
+/** Holds, marks, calibrates and settles an assessment session through the API. */
 import { randomUUID } from 'node:crypto'
 import type { BodyIn } from '#contract/operation'
 import { calibrateMark, getSeatedSession, giveMarks, putSessionStep, settleSession } from '#contract/appraisal/sessions'
@@ -10,11 +10,11 @@ export type At = {
   sessionId: string
 }
 
-/** A session begins on the day it is scheduled for, or later. */
+/** Takes a step in a session. A session cannot begin before its scheduled day. */
 export const takeSessionStep = (expert: Person, at: At, kind: BodyIn<typeof putSessionStep>['kind'], reason?: string): Promise<unknown> =>
   expert.call(putSessionStep, { params: { ...at, stepId: randomUUID() }, body: reason === undefined ? { kind } : { kind, reason } })
 
-/** Marks every indicator of the panel, with a reason for 0 and 100. @param mark in hundredths; one for all, or by the code and place of each */
+/** Marks every rubric indicator, adding a reason for 0 and 100. @param mark in hundredths: one value, or a function of code and index */
 export async function giveAllMarks(expert: Person, params: At, mark: number | ((code: string, n: number) => number)): Promise<void> {
   const { indicators } = await expert.call(getSeatedSession, { params })
   const codes = indicators.filter(({ kind }) => kind === 'RUBRIC').map(({ code }) => code)
@@ -23,7 +23,7 @@ export async function giveAllMarks(expert: Person, params: At, mark: number | ((
   await expert.call(giveMarks, { params, body: { marks: Object.fromEntries(marks), reasons: Object.fromEntries(reasons) } })
 }
 
-/** Whoever stands out keeps their mark and says why; then the chair settles. @param experts all who gave, the chair first */
+/** Has experts justify their outlying marks, then settles as the chair. @param experts all experts who gave marks, the chair first */
 export async function settleMarks(experts: readonly Person[], params: At): Promise<void> {
   const [chair] = experts
   if (chair === undefined) throw new Error('a panel has a chair')
@@ -37,7 +37,11 @@ export async function settleMarks(experts: readonly Person[], params: At): Promi
   await chair.call(settleSession, { params, body: { version } })
 }
 
-/** From WAITING to SETTLED at once. @param experts the chair first @param markOf by the place of the expert and the code of the indicator */
+/**
+ * Takes a session from WAITING to SETTLED.
+ * @param experts the chair first
+ * @param markOf returns the mark for an expert's index and an indicator's code
+ */
 export async function holdSession(
   experts: readonly Person[],
   at: At,

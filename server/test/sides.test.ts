@@ -1,9 +1,9 @@
 /**
- * A record that two organisations share: each operation on a registration says whose part it is (`access.side`), and it is that side alone that
- * does it. Every operation × home, host, a host of before and somebody else, as the contract has them.
+ * Home and host share a floating member's registration. Each operation declares which side may call it (`access.side`). These tests call
+ * every such operation as home, host, former host and an unrelated branch.
  *
- * Seen to fail as it was: the host printed the letter of transfer in the home branch's name, and took away the file that introduces the member
- * with copies of the pass, signed by the province.
+ * Without this rule, the host could print the transfer letter in the home branch's name, or download the member's introduction file with
+ * signed copies of the pass.
  */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -37,7 +37,7 @@ beforeAll(async () => {
 })
 afterAll(() => testApp.close())
 
-/** What each operation takes, so that it is refused for the side and for nothing else. */
+/** Valid bodies, so that the side is the only reason for a rejection. */
 const bodies = (): Record<string, unknown> => ({
   'floating.putRegistration': departure(story.memberId),
   'floating.takeStep': { action: 'CONTACT', on: today, how: 'PHONE' },
@@ -58,11 +58,11 @@ async function knock(person: Person, operation: Operation, at: string): Promise<
     : code === 'NOT_YOURS'
       ? 'refused'
       : answer.status < 300 || code === 'WRONG_STATE'
-        ? 'let in'
+        ? 'allowed'
         : `${code}`
 }
 
-/** Those whose role the operation is for, on each side. */
+/** The branch secretary and committee administrator of each side. */
 const people = (): { side: Side | null; role: string; person: Person; at: string }[] => [
   { side: 'HOME', role: 'BRANCH_SECRETARY', person: story.secretary, at: '甲村党支部' },
   { side: 'HOME', role: 'COMMITTEE_ADMIN', person: story.committee, at: '甲镇党委' },
@@ -70,7 +70,7 @@ const people = (): { side: Side | null; role: string; person: Person; at: string
   { side: 'HOST', role: 'COMMITTEE_ADMIN', person: story.hostCommittee, at: '乙镇党委' },
 ]
 
-test('every operation on a shared record says whose part it is, and only they do it', async () => {
+test('every operation on a shared record declares its side and allows only that side', async () => {
   expect(shared.filter(({ access }) => !('side' in access)).map(({ id }) => id)).toEqual([])
   expect(shared.length).toBeGreaterThan(8)
   const wrong: string[] = []
@@ -78,7 +78,7 @@ test('every operation on a shared record says whose part it is, and only they do
     const { access } = operation
     if (!('side' in access)) continue
     for (const { side, role, person, at } of people().filter((each) => each.role in access.expect)) {
-      const expected = access.side === 'EITHER' || access.side === side ? 'let in' : 'refused'
+      const expected = access.side === 'EITHER' || access.side === side ? 'allowed' : 'refused'
       const found = await knock(person, operation, at)
       if (found !== expected) wrong.push(`${operation.id} for ${role} of ${side}: ${found}, expected ${expected}`)
     }
@@ -86,7 +86,7 @@ test('every operation on a shared record says whose part it is, and only they do
   expect(wrong).toEqual([])
 })
 
-test('home alone reads what it noted, how somebody was looked for and what they reported home', async () => {
+test("a member's report to the home branch is hidden from the host", async () => {
   const params = { registrationId: ids['registrationId'] ?? '', stepId: randomUUID() }
   const report = { action: 'REPORT_BACK' as const, on: today, note: '父亲住院，借了钱' }
   await story.member.call(takeMyStep, { params, body: report })
@@ -101,7 +101,7 @@ test('home alone reads what it noted, how somebody was looked for and what they 
   expect(await seen(story.hostBranch, story.branch)).not.toContain(report.note)
 })
 
-test('a host of before and somebody who never was one learn nothing of it', async () => {
+test('a former host and an unrelated branch cannot see the registration', async () => {
   const { registrationId = '' } = ids
   await story.secretary.call(takeStep, {
     params: { organisationId: story.home, registrationId, stepId: randomUUID() },
@@ -117,7 +117,7 @@ test('a host of before and somebody who never was one learn nothing of it', asyn
     const { access } = operation
     for (const { role, person, at } of strangers.filter((each) => 'expect' in access && each.role in access.expect)) {
       const found = await knock(person, operation, at)
-      // Whoever registers somebody names a member of their own.
+      // `putRegistration` gives NOT_ON_ROSTER, because a branch can register only its own members.
       if (found !== 'unseen' && found !== 'NOT_ON_ROSTER') seen.push(`${operation.id} for ${role} at ${at}: ${found}`)
     }
   }

@@ -1,4 +1,4 @@
-/** Recordings as people send them, made by arithmetic. */
+/** Generates audio files for upload tests. */
 
 import {
   BufferTarget,
@@ -18,7 +18,7 @@ const boxes = {
   ogg: () => new OggOutputFormat(),
 }
 
-/** A second of sound in one of the boxes that telephones write, with a secret in every place for what is known of a recording. */
+/** Creates one second of audio in a container format that phones use, with `secret` in its metadata fields. */
 export async function recorded(box: keyof typeof boxes, secret: string): Promise<Buffer> {
   const target = new BufferTarget()
   const output = new Output({ format: boxes[box](), target })
@@ -35,7 +35,7 @@ export async function recorded(box: keyof typeof boxes, secret: string): Promise
   return Buffer.from(target.buffer ?? new ArrayBuffer(0))
 }
 
-/** One tone as a WAV file that every browser plays: 8000 samples of one byte a second. */
+/** Creates a WAV tone that every browser plays: 8-bit, 8,000 samples per second. */
 export function tone(samples: number): Buffer {
   const head = Buffer.from('RIFF\0\0\0\0WAVEfmt \0\0\0\0\x01\0\x01\0\0\0\0\0\0\0\0\0\x01\0\x08\0data\0\0\0\0', 'latin1')
   for (const [place, value] of [
@@ -49,7 +49,7 @@ export function tone(samples: number): Buffer {
   return Buffer.concat([head, Buffer.from(Array.from({ length: samples }, (_, n) => 128 + Math.round(40 * Math.sin(n / 4))))])
 }
 
-/** Two seconds of silence as MP3, with a title, an author and the place before and after it. */
+/** Creates two seconds of silent MP3, with `secret` in the ID3 tags at its start and end. */
 export function taggedMp3(secret: string): Buffer {
   const size = secret.length + 11
   const head = Buffer.from(

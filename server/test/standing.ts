@@ -1,4 +1,4 @@
-/** States and ends through the contract, and the meeting that they need. */
+/** Drives changes of membership status through the API, including the meeting that votes on them. */
 import { randomUUID } from 'node:crypto'
 import * as attendance from '#contract/party-life/attendance'
 import * as cases from '#contract/core/cases'
@@ -14,7 +14,7 @@ export const opening = (branch: Node, procedure: string, answers: Answers) => ({
   body: { procedure, version: 1, answers },
 })
 
-/** A step as it is sent by somebody who has just read the case there. */
+/** Reads the case and builds a step's request for its current state. */
 export async function stepIn(who: Person, at: Node, caseId: string, step: string, answers: Answers = {}) {
   const params = { organisationId: at.id, caseId }
   const { entries } = await who.call(cases.getCase, { params })
@@ -23,7 +23,9 @@ export async function stepIn(who: Person, at: Node, caseId: string, step: string
 
 export const takeIn = async (...step: Parameters<typeof stepIn>) => step[0].call(cases.takeStep, await stepIn(...step))
 
-/** A meeting of all members today, confirmed, at which everybody is present and so many agree to one resolution: all with a vote, unless told. */
+/**
+ * Holds and confirms a general meeting today, with full attendance and one resolution. @param agree votes in favour; default: all voters
+ */
 export async function resolve(recorder: Person, secretary: Person, branch: Node, title: string, agree?: number) {
   const [params, at] = [{ organisationId: branch.id, gatheringId: randomUUID() }, earlierToday()]
   const segments = [{ id: randomUUID(), kind: 'GENERAL_MEETING' as const }]

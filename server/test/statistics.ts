@@ -1,4 +1,4 @@
-/** The annual statistics and the national roster, through the contract. */
+/** Drives the annual statistics and the national roster through the API. */
 import exceljs from 'exceljs'
 import { type NationalItem, nationalItems } from '#contract/membership/national'
 import { getStatistics, listCounted, lockStatistics } from '#contract/membership/statistics'
@@ -9,18 +9,18 @@ export interface Balance {
   /** Members at the end of the year before and of this one, counted from the affiliations. */
   beginning: number
   end: number
-  /** The sum of the ledger, and its parts: ADMITTED, MOVED_IN, BRANCH_OUT …, `late.DIED` for 补报. */
+  /** The net change in the ledger. `reasons` has its parts: ADMITTED, MOVED_IN, BRANCH_OUT …, and `late.DIED` for a late report (补报). */
   changes: number
   reasons: Record<string, number>
-  /** People for whom the two disagree; 0 when every branch adds up, person by person. */
+  /** Number of people for whom affiliations and ledger disagree; 0 when every branch balances. */
   unexplained: number
   sentence: string
 }
 
-/** Beginning, changes and end of a year, which may be the running one. @param reader holds an office at the organisation or above it */
+/** Reads the opening count, changes and closing count of a past or current year. @param reader an officer at the organisation or above */
 export async function balanceOf(reader: Person, { id }: Pick<Node, 'id'>, year: number): Promise<Balance> {
   const { figures } = await reader.call(getStatistics, { params: { organisationId: id, year } })
-  if (figures === null) throw new Error('it is not counted yet')
+  if (figures === null) throw new Error('the statistics are not calculated yet')
   const { beginning, end, changes, unexplained, sentence } = figures
   return {
     beginning,
@@ -36,7 +36,7 @@ export async function balanceOf(reader: Person, { id }: Pick<Node, 'id'>, year: 
 export const lockYear = (committee: Person, { id }: Pick<Node, 'id'>, year: number): Promise<unknown> =>
   committee.call(lockStatistics, { params: { organisationId: id, year }, body: {} })
 
-/** All names behind a figure: `members`, `change.DIED`, `unexplained.MORE`, `before.gender.2`. */
+/** Lists the names counted in a cell, such as `members`, `change.DIED`, `unexplained.MORE` or `before.gender.2`. */
 export async function namesIn(reader: Person, { id }: Pick<Node, 'id'>, year: number, cell: string, limit = 200): Promise<string[]> {
   const names: string[] = []
   for (let cursor: string | null = '0~0'; cursor !== null;) {
@@ -50,13 +50,13 @@ export async function namesIn(reader: Person, { id }: Pick<Node, 'id'>, year: nu
 
 export type RosterRow = Partial<Record<NationalItem, string>>
 
-/** Rows as the page sends them, with a column for whatever any of them says. */
+/** Builds a roster upload as the page does, with a column for each item that any row has. */
 export function sheetOf(rows: readonly RosterRow[]) {
   const items = nationalItems.filter((item) => rows.some((row) => item in row))
   return { items, rows: rows.map((row, n) => ({ line: n + 2, cells: items.map((item) => row[item] ?? '').join('\t') })) }
 }
 
-/** The first sheet of a workbook as texts, its heads first. */
+/** Reads a workbook's first sheet as strings, starting with the header row. */
 export async function cellsIn(file: unknown): Promise<string[][]> {
   const book = await new exceljs.Workbook().xlsx.load(file as never)
   const [, ...rows] = (book.worksheets[0]?.getSheetValues() ?? []) as (string | number | Date | undefined)[][]

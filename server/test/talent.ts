@@ -1,4 +1,4 @@
-/** A talent applies outside and is judged inside, through the contract. */
+/** Drives a talent application on the extranet, and its review on the intranet, through the API. */
 import { randomUUID } from 'node:crypto'
 import { openMyCase } from '#contract/core/cases'
 import { declareTies, listMyReviews, putVerdict } from '#contract/intranet/judging'
@@ -9,14 +9,14 @@ import { chosen, type Desk, deskAt } from './offices.ts'
 
 export type TalentDesks = Record<'employer' | 'county' | 'prefecture', Desk>
 
-/** Those who recommend and check in 金平县. */
+/** Signs in the officers who recommend and check applications from 金平县. */
 export const talentDesks = async (outer: TestApp): Promise<TalentDesks> => ({
   employer: await deskAt(outer, '赵卫健', '532530000000', 'HEALTH'),
   county: await deskAt(outer, '钱人社', '532530000000', 'LABOUR'),
   prefecture: await deskAt(outer, '孙州人社', '532500000000', 'LABOUR'),
 })
 
-/** A doctor of the county's hospital applies. @param n which of the people nobody can be, 1 to 9 @returns the case */
+/** Applies as a doctor of the county hospital. @param n selects a fictitious identity number, 1 to 9 @returns the case id */
 export async function applyAsTalent(outer: TestApp, desks: TalentDesks, applicant: Person, name: string, n: number): Promise<string> {
   const digits = `5300001900010100${n}`
   const answers = {
@@ -31,21 +31,21 @@ export async function applyAsTalent(outer: TestApp, desks: TalentDesks, applican
   return (await applicant.call(openMyCase, { params: { caseId: randomUUID() }, body })).id
 }
 
-/** Recommended, and through the form check of county and prefecture. */
+/** Takes an application through the employer's recommendation and the formal checks of county and prefecture. */
 export async function checkTalent({ employer, county, prefecture }: TalentDesks, caseId: string): Promise<void> {
   await employer.take(caseId, 'recommend', { recommendation: '情况属实，是单位的骨干', three: false })
   await county.take(caseId, 'accept')
   await prefecture.take(caseId, 'forward')
 }
 
-/** An expert of the office who has declared their unit. */
+/** Signs in an expert at the office and declares their unit. */
 export async function reviewerAt(inner: Pick<TestApp, 'signIn'>, office: Node, name: string, unit: string): Promise<Person> {
   const reviewer = await inner.signIn('EXPERT', office, { name })
   await reviewer.call(declareTies, { params: { organisationId: office.id }, body: { unit, ties: '' } })
   return reviewer
 }
 
-/** The same verdict on all that waits for them. */
+/** Gives the same verdict on all of the reviewer's pending reviews. */
 export async function reviewAll(
   reviewer: Person,
   organisationId: string,

@@ -1,4 +1,4 @@
-/** Small trees of organisations for tests, planted through the module's own function. */
+/** Creates small organisation trees for tests, with the organisations module's own function. */
 import { randomUUID } from 'node:crypto'
 import { addOrganisations, type Kind, pathUnder, recountAll } from '#modules/directory/organisations'
 import type { Context, Node } from '#platform'
@@ -9,7 +9,7 @@ export interface TestOrganisation {
   kind: Kind
   above: string | null
   county: string
-  /** Twelve digits; that of the county unless told. */
+  /** Twelve digits; default: the county's code. */
   areaCode?: string
 }
 
@@ -25,7 +25,7 @@ export const smallTree: readonly TestOrganisation[] = [
   { name: '丙村党支部', kind: 'BRANCH', above: '乙镇党委', county: '530602' },
 ]
 
-/** Plants a tree. @returns the organisations by name */
+/** Creates the organisations of a tree. @returns them by name */
 export async function plantTree(ctx: Context, tree: readonly TestOrganisation[]): Promise<Map<string, Node>> {
   const nodes = new Map<string, Node>()
   for (const { name, kind, above, county } of tree) {

@@ -1,4 +1,7 @@
-/** A web process that serves video rooms and nothing else, to be killed: `videoServer.ts <data folder of a house> <milliseconds its clock is ahead>`. It tells its address, then its child. */
+/**
+ * A video-only web process for tests to kill: `videoServer.ts <app's data folder> <clock offset in milliseconds>`. It sends its URL to the
+ * parent, then replies to each message with the id of its own child process.
+ */
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'

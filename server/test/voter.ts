@@ -1,4 +1,4 @@
-/** Votes as the phone does, with the phone's own code: takes a token as oneself, and hands the ballot in as nobody. */
+/** Votes with the mobile app's own ballot code: gets a token as the member, then submits the ballot anonymously. */
 import { getBox, putBallot, putMyToken } from '#contract/party-life/ballots'
 import type { BodyIn } from '#contract/operation'
 import { askAgain, askForToken, type Asking, sealBallot, tokenOf } from '../../web/mobile/party-life/reviews/secrecy.ts'
@@ -14,7 +14,7 @@ export interface Ballot {
   rows: ReturnType<typeof ballotOf>
 }
 
-/** Takes the token of this member and fills in a ballot. @param nobody somebody who has not signed in */
+/** Gets the member's token and builds a ballot. @param nobody a client that is not signed in */
 export async function fillIn(member: Person, nobody: Person, params: Ballot['params'], lines: readonly Line[]): Promise<Ballot> {
   const { publicKey } = await nobody.call(getBox, { params })
   const asking = askForToken(params, publicKey)
@@ -29,20 +29,20 @@ async function takeToken(member: Person, params: Ballot['params'], asking: Askin
   return token
 }
 
-/** Hands in again what the phone keeps, when another box took the place of a lost one. */
+/** Submits the phone's stored ballot again, after a lost ballot box was replaced. */
 export async function handInAgain(member: Person, nobody: Person, { params, rows, asking }: Ballot) {
   const { publicKey } = await nobody.call(getBox, { params })
   const token = await takeToken(member, params, askAgain(params, asking, publicKey))
   return nobody.call(putBallot, await sealedTo(nobody, { params, token, asking, rows }))
 }
 
-/** The same ballot with other lines, as a phone might send it that was tampered with. */
+/** Encrypts any rows for the ballot box, so that tests can also send a tampered ballot. */
 export async function sealedTo(nobody: Person, { params, token, asking, rows }: Omit<Ballot, 'body'> & { token: Ballot['body']['token'] }) {
   const { sealTo } = await nobody.call(getBox, { params })
   return { params, body: { token, sealed: await sealBallot(rows, rows.length, sealTo) }, asking, rows }
 }
 
-/** Votes. @returns what the phone keeps, to be handed in again */
+/** Casts a ballot. @returns the ballot that the phone stores for resubmission */
 export async function vote(member: Person, nobody: Person, params: Ballot['params'], lines: readonly Line[]): Promise<Ballot> {
   const ballot = await fillIn(member, nobody, params, lines)
   await nobody.call(putBallot, ballot)

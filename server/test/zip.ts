@@ -1,4 +1,4 @@
-/** What is in a zip, for tests. */
+/** Reads zip files, for tests. */
 import { inflateRawSync } from 'node:zlib'
 
 /** Files of a zip by its central directory (APPNOTE 4.3.12). @throws Error when a name is not marked as UTF-8 */

@@ -1,17 +1,20 @@
-/** Grants as text: `room.content.signature`. The page reads the room from it, and nothing else. */
+/** Grant tokens, in the format `room.content.signature`. The page parses only the room. */
 import { createHmac, timingSafeEqual } from 'node:crypto'
 import type { ToPage } from '#contract/video'
 import type { Grant } from './engine.ts'
 
-/** A keyed hash that every process of the house makes alike. */
+/** A keyed hash that is the same in every process of the app. */
 export type Sign = (text: string) => Buffer
 
-/** Moments in milliseconds. */
+/** A token's content. Times are epoch milliseconds. */
 export type Granted = Omit<Grant, 'until'> & { issuedAt: number; until?: number | undefined }
 
 export const goodMilliseconds = 60_000
 
-/** @throws RangeError when it is not the name of a room; it names a folder too */
+/**
+ * Validates a room id, which is also used as a folder name.
+ * @throws RangeError if it is invalid
+ */
 export function mustBeRoom(room: string): string {
   if (!/^[\w-]{1,64}$/.test(room)) throw new RangeError('a room is named by up to 64 letters, digits, - and _')
   return room
@@ -24,7 +27,7 @@ export function writeGrant(sign: Sign, { room, person, name, mayPublish, until, 
   return `${text}.${sign(text).toString('base64url')}`
 }
 
-/** Undefined: not ours, or no longer good. */
+/** Verifies a token. Returns undefined if its signature is wrong or it has expired. */
 export function readGrant(sign: Sign, grant: string): Granted | undefined {
   const [room = '', content = '', signature = ''] = grant.split('.')
   const [given, right] = [Buffer.from(signature, 'base64url'), sign(`${room}.${content}`)]
@@ -33,13 +36,13 @@ export function readGrant(sign: Sign, grant: string): Granted | undefined {
   return Date.now() < Math.min(granted.issuedAt + goodMilliseconds, granted.until ?? Infinity) ? granted : undefined
 }
 
-/** A TURN server, for pages in networks that let no UDP out. */
+/** A TURN server, for networks that block outgoing UDP. */
 export interface Relay {
   urls: string[]
   secret: string
 }
 
-/** Lets a seat use the relay for a day, as coturn's `use-auth-secret` reads it. */
+/** Creates TURN credentials valid for one day, in the format of coturn's `use-auth-secret`. */
 export function relaysFor(relay: Relay | undefined, seat: string): Extract<ToPage, { type: 'welcome' }>['relays'] {
   if (relay === undefined) return []
   const username = `${Math.floor(Date.now() / 1000) + 86_400}:${seat}`

@@ -1,13 +1,13 @@
-/** The media process as the web process sees it: started by the first order, and by the first after it has died. It ends with this process. */
+/** Manages the media child process. It starts when a seat needs it, also after a crash, and exits with this process. */
 import { type ChildProcess, fork } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import type { Logger } from 'pino'
 import type { MediaSettings, Order, Report } from './media/orders.ts'
 
 const program = fileURLToPath(new URL('media/main.ts', import.meta.url))
-/** Without a word for so long, it hangs and is killed. */
+/** A process that sends no message for this long is considered hung and is killed. */
 const silentSeconds = 15
-/** Without a seat for so long, it is ended: the native library gives not all memory back. */
+/** A process without seats is stopped after this long, because the native library does not release all its memory. */
 const idleSeconds = 60
 
 export class MediaProcess {
@@ -29,7 +29,7 @@ export class MediaProcess {
     return this.#child?.pid
   }
 
-  /** Hears what is reported of a seat until it leaves. */
+  /** Registers a seat, with a listener for its reports until it leaves. */
   seat(id: string, hear: (report: Report) => void): void {
     this.#child ??= this.#start()
     this.#seats.set(id, hear)
@@ -41,7 +41,7 @@ export class MediaProcess {
     this.#child?.send(order, () => {})
   }
 
-  /** Resolves when nothing more is written to the tape. */
+  /** Stops a recording. Resolves when the tape is complete. */
   endRecord(seat: string, path: string): Promise<void> {
     if (this.#child === undefined) return Promise.resolve()
     this.order({ do: 'endRecord', seat, path })
@@ -53,7 +53,7 @@ export class MediaProcess {
   }
 
   #start(): ChildProcess {
-    // It reads what strangers send, and is given none of the house's settings.
+    // The process parses untrusted input, so it gets none of the app's environment.
     const env = { SystemRoot: process.env['SystemRoot'], VIDEO: JSON.stringify(this.#settings) }
     const child = fork(program, { env, execArgv: [], stdio: ['ignore', 'ignore', 'inherit', 'ipc'] })
     let [silent, idle] = [0, 0]
@@ -72,7 +72,7 @@ export class MediaProcess {
       if (this.#child !== child) return
       this.#child = undefined
       this.#flowing.clear()
-      if (this.#seats.size > 0) this.#log.warn('the media process has ended; whoever was in a room comes in again')
+      if (this.#seats.size > 0) this.#log.warn('the media process exited; participants will reconnect')
       for (const path of this.#writing.keys()) this.#written(path)
       this.#onDeath()
     }

@@ -1,4 +1,7 @@
-/** What modules have ordered, where every process reads it and a restart finds it: a folder for each open room, a file for each fact. */
+/**
+ * Stores room state on disk, so that it is shared by all processes and survives restarts. Each open room has a folder, with a file per
+ * setting.
+ */
 import { createHash, randomUUID } from 'node:crypto'
 import { mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -6,24 +9,24 @@ import { mustBeRoom } from './grants.ts'
 
 export interface Ordered {
   recorded: string[]
-  /** When somebody was last thrown out. */
+  /** When each person was last removed from the room. */
   outSince: Map<string, number>
 }
 
-/** For `catch`: what is not there is nothing. */
+/** A `catch` handler that turns ENOENT into undefined. */
 export function unlessMissing(error: unknown): undefined {
   if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error
   return undefined
 }
 
-/** Written beside and moved into place, so that nobody reads half of it. */
+/** Writes atomically, through a temporary file. */
 export async function writeJson(path: string, value: unknown): Promise<void> {
   const beside = `${path}.${randomUUID()}`
   await writeFile(beside, JSON.stringify(value), { mode: 0o600 })
   await rename(beside, path)
 }
 
-/** Undefined: it is gone, or a power cut left it empty. */
+/** Returns undefined if the file is missing, or empty after a power cut. */
 export async function readJson<T>(path: string): Promise<T | undefined> {
   const text = await readFile(path, 'utf8').catch(unlessMissing)
   return text === undefined || text === '' ? undefined : (JSON.parse(text) as T)
@@ -37,7 +40,7 @@ export class OrderBook {
     this.#folder = folder
   }
 
-  /** In the order in which it was asked, also when nobody awaits it. */
+  /** Runs operations in call order, even if the caller does not await them. */
   #inTurn<T>(room: string, work: (folder: string) => Promise<T>): Promise<T> {
     const done = this.#last.then(() => work(join(this.#folder, mustBeRoom(room))))
     this.#last = done.catch(() => {})
@@ -61,7 +64,7 @@ export class OrderBook {
     return this.#inTurn(room, (folder) => writeJson(join(folder, name), [person, at]).catch(unlessMissing))
   }
 
-  /** Undefined: it is not open. */
+  /** Returns a room's state, or undefined if it is not open. */
   read(room: string): Promise<Ordered | undefined> {
     return this.#inTurn(room, async (folder) => {
       const names = await readdir(folder).catch(unlessMissing)

@@ -1,6 +1,6 @@
 /**
- * Events that are owed to the listeners. When a stay or a recording begins, a note of it is written to the disk, and touched while it runs; it is
- * removed once its end has been heard. A note that nobody touches is of a process that died or a listener that failed: whoever finds it tells it.
+ * At-least-once delivery of video events. Each stay or recording has a note file, which is touched while it runs and deleted after its end
+ * event is delivered. A stale note means that a process died or a listener failed, and any process that finds it delivers the event.
  */
 import { AsyncLocalStorage } from 'node:async_hooks'
 import { once } from 'node:events'
@@ -15,7 +15,7 @@ import { readJson, unlessMissing, writeJson } from './orderBook.ts'
 
 export type Why = Extract<VideoEvent, { type: 'left' }>['why']
 
-/** Moments in milliseconds. */
+/** A stay or recording part whose end event is not yet delivered. Times are epoch milliseconds. */
 export interface Note {
   of: 'stay' | 'part'
   id: string
@@ -34,9 +34,9 @@ export class Owed {
   readonly #folder: string
   readonly #log: Logger
   readonly #mine = new Set<string>()
-  /** Stays do not wait for a recording to be written. */
+  /** Separate queues, so that join and leave events do not wait for a recording to be converted. */
   readonly #last = { stay: Promise.resolve(), part: Promise.resolve() }
-  /** Listeners are not inside the transaction of whoever happened to close a room. */
+  /** Runs listeners outside the transaction of the caller that closed the room. */
   readonly #apart = AsyncLocalStorage.snapshot()
   #hasStopped = false
 
@@ -56,7 +56,7 @@ export class Owed {
   #inTurn(of: Note['of'], work: () => Promise<void>): void {
     this.#last[of] = this.#last[of]
       .then(() => this.#apart(work))
-      .catch((error: unknown) => this.#log.error({ error }, 'an event of a video room was not heard'))
+      .catch((error: unknown) => this.#log.error({ error }, 'failed to deliver a video room event'))
   }
 
   async #write(note: Note): Promise<void> {
@@ -64,7 +64,7 @@ export class Owed {
     await this.#touch(note.id)
   }
 
-  /** By the house's clock. */
+  /** Sets the note's modification time from the app's clock. */
   #touch(id: string): Promise<void> {
     return utimes(this.#path(id, 'json'), new Date(), new Date()).catch(unlessMissing)
   }
@@ -77,7 +77,7 @@ export class Owed {
     if (note.of === 'stay') this.#inTurn('stay', () => this.#tell({ type: 'joined', id, room, person, at: new Date(since) }))
   }
 
-  /** @param written of a recording: resolves when its tape is whole */
+  /** @param written for a recording: resolves when its tape is complete */
   end(note: Note, end: NonNullable<Note['end']>, written?: Promise<void>): void {
     const { id, room, person, since } = note
     this.#mine.add(id)
@@ -119,7 +119,7 @@ export class Owed {
     for (const listener of this.listeners) await listener(event)
   }
 
-  /** The notes of all processes, and when each was last touched. */
+  /** Reads the notes of all processes, with their modification times. */
   async #notes(but?: ReadonlySet<string>): Promise<{ note: Note; touchedAt: number }[]> {
     const names = (await readdir(this.#folder).catch(unlessMissing)) ?? []
     const found = []
@@ -132,7 +132,7 @@ export class Owed {
     return found
   }
 
-  /** The stays that run, in whichever process. */
+  /** Lists the active stays of all processes. */
   async stays(): Promise<Note[]> {
     const all = await this.#notes()
     return all.flatMap(({ note, touchedAt }) =>
@@ -142,7 +142,7 @@ export class Owed {
     )
   }
 
-  /** Touches its own notes, and tells those that are forsaken. */
+  /** Touches this process's notes, and delivers the events of stale ones. */
   async keep(): Promise<void> {
     await Promise.all([...this.#mine].map((id) => this.#touch(id)))
     for (const { note, touchedAt } of await this.#notes(this.#mine))
@@ -150,7 +150,7 @@ export class Owed {
         this.end(note, note.end ?? { at: touchedAt, why: 'lost' })
   }
 
-  /** Stays are still told; recordings wait for the next start. */
+  /** Waits for leave events to be delivered. Recordings are left for the next start. */
   async stop(): Promise<void> {
     this.#hasStopped = true
     await Promise.all(Object.values(this.#last))

@@ -1,4 +1,4 @@
-/** A room while somebody is in it: who is there, who receives what, who is recorded. The same for every engine. */
+/** The in-memory state of an occupied room: participants, subscriptions and recordings. Independent of the SFU. */
 import { randomUUID } from 'node:crypto'
 import type { Logger } from 'pino'
 import type { Ending, FromPage, Knocking, Line, Participant, ToPage } from '#contract/video'
@@ -9,12 +9,12 @@ import type { Ordered } from './orderBook.ts'
 import type { Note, Owed, Why } from './pendingEvents.ts'
 
 const most = { publishing: 30, present: 200 }
-/** Up to so many others are all seen large; on a poor line only so many are seen at all. */
+/** With up to this many other senders, all are shown large. It is also the video limit on a poor connection. */
 const few = 4
-/** Changes that come together are told together. */
+/** Changes within this time are sent as one update. */
 const gatherMilliseconds = 30
 
-/** The WebSocket of a page. */
+/** A client's WebSocket. */
 export interface Page {
   readonly isOpen: boolean
   readonly knocking: Knocking | undefined
@@ -30,7 +30,7 @@ export interface Seat {
   want: { large: string[] | null; line: Line }
   up: 'none' | 'offered' | 'live'
   part: Note | undefined
-  /** What was last said of each kind, so that only changes are. */
+  /** The last message of each kind, so that only changes are sent. */
   readonly said: Map<string, string>
 }
 
@@ -47,12 +47,12 @@ function isNew(seat: Seat, kind: string, text: string): boolean {
   return before !== text
 }
 
-/** Everybody's sound, and the pictures that the line carries. */
+/** Selects a seat's subscriptions: all audio, and as much video as its connection allows. */
 function wantedBy({ want: { large, line } }: Seat, others: readonly Seat[]): Wanted[] {
   const showing = others.filter(({ self }) => self.shows !== null)
   const chosen = showing.filter(({ granted, self }) => large?.includes(granted.person) ?? (self.shows !== 'camera' || others.length <= few))
   const seen = line === 'good' ? showing : line === 'poor' ? [...new Set([...chosen, ...showing])].slice(0, few) : []
-  // A page of text is of no use small, and costs little while it stands still.
+  // A shared screen or document is unreadable when small, and uses little bandwidth while static.
   const isLarge = (seat: Seat) => chosen.slice(0, few).includes(seat) && (line === 'good' || seat.self.shows !== 'camera')
   return others.map((seat) => ({ seat: seat.stay.id, picture: seen.includes(seat) ? (isLarge(seat) ? 'large' : 'small') : null }))
 }
@@ -60,7 +60,7 @@ function wantedBy({ want: { large, line } }: Seat, others: readonly Seat[]): Wan
 export class Room {
   readonly #id: string
   readonly #parts: RoomParts
-  /** By person, in the order in which they came. */
+  /** By person, in order of joining. */
   readonly #seats = new Map<string, Seat>()
   #recorded: readonly string[] = []
   #willArrange = false
@@ -105,7 +105,7 @@ export class Room {
     return { of, id: randomUUID(), room: this.#id, person, since: Date.now() }
   }
 
-  /** Does what modules have ordered. @param ordered undefined: the room is closed */
+  /** Applies the stored room state. Undefined means that the room is closed. */
   follow(ordered: Ordered | undefined): void {
     this.#recorded = ordered?.recorded ?? []
     for (const seat of this.#seats.values()) {
@@ -138,7 +138,7 @@ export class Room {
     for (const [person, { page }] of this.#seats) if (to?.includes(person) ?? true) page.tell({ type: 'message', from: null, data })
   }
 
-  /** @param at when they were last heard */
+  /** @param at the time of the person's last activity */
   leave(seat: Seat, why: Why, at = Date.now()): void {
     if (this.#seats.get(seat.granted.person) !== seat) return
     this.#seats.delete(seat.granted.person)
@@ -150,7 +150,7 @@ export class Room {
     this.#changed()
   }
 
-  /** Everybody is lost, and comes in again by themselves. */
+  /** Disconnects all participants as `lost`. Their clients reconnect automatically. */
   drop(): void {
     for (const seat of this.#seats.values()) this.leave(seat, 'lost')
   }
@@ -170,7 +170,7 @@ export class Room {
       seat.page.tell({ type: 'down', sdp: report.sdp, mids: Object.fromEntries(mids) })
     }
     if (report.said === 'failed') {
-      this.#parts.log.info({ why: report.why }, 'a connection of a video room has failed')
+      this.#parts.log.info({ why: report.why }, 'a video connection failed')
       this.leave(seat, 'lost')
     }
   }
@@ -179,7 +179,7 @@ export class Room {
     return granted.mayPublish && this.#recorded.includes(granted.person)
   }
 
-  /** Begins or ends the recording of a seat, as it should be now. */
+  /** Starts or stops a seat's recording to match the current state. */
   #record(seat: Seat): void {
     const { media, owed } = this.#parts
     const should = seat.up === 'live' && this.#isRecorded(seat) && this.#seats.get(seat.granted.person) === seat

@@ -1,4 +1,4 @@
-/** The WebSocket of one page: what it may say, how often, and when it counts as gone. */
+/** Serves one client's WebSocket: message validation, rate limits and timeouts. */
 import type { WebSocket } from 'ws'
 import { z } from 'zod'
 import type { FromPage, Knocking, ToPage } from '#contract/video'
@@ -25,9 +25,12 @@ const Message: z.ZodType<FromPage> = z.discriminatedUnion('type', [
   z.object({ type: z.literal('say'), data: z.unknown().refine(within(2000)) }),
 ])
 
-/** In a second: words to the others beyond it are dropped; whoever says more of anything is cut off. */
+/** Limits per second. Extra `say` messages (`words`) are dropped. Exceeding `messages` closes the socket. */
 const most = { words: 5, messages: 60 }
-/** Seconds without an answer after which a page is gone: ICE would take thirty. While its packets still come, only TCP is slow. */
+/**
+ * Seconds of silence before a client counts as lost (ICE would take thirty). The limit is longer while its media arrives, because then only
+ * TCP is slow.
+ */
 const patience = { silent: 4, flowing: 30, forHello: 10 }
 const mostUnsentBytes = 4 * 2 ** 20
 
@@ -63,7 +66,7 @@ export function serveLine(socket: WebSocket, parts: LineParts): void {
   let admitted: Admitted | undefined
   let hasSaidHello = false
   let said = { words: 0, messages: 0 }
-  // Counted in beats and not by the clock: when this process stands still, nobody is gone for that.
+  // Count timer ticks, not elapsed time, so that a stall of this process does not time out clients.
   let silent = 0
   let heardAt = Date.now()
 
@@ -87,7 +90,7 @@ export function serveLine(socket: WebSocket, parts: LineParts): void {
     if (admitted === undefined) page.hangUp()
   }
 
-  /** Counts a frame of any kind. One that floods is not waited for to say goodbye. */
+  /** Counts a frame of any kind. Terminates a flooding socket without the closing handshake. */
   function floods(): boolean {
     if (++said.messages > most.messages) socket.terminate()
     return said.messages > most.messages
@@ -106,7 +109,7 @@ export function serveLine(socket: WebSocket, parts: LineParts): void {
   socket.on('close', (code) => {
     clearInterval(beat)
     page.isOpen = false
-    // 1000: by the button. 1001: the page was closed.
+    // 1000: the user pressed the leave button. 1001: the page was closed.
     if (code === 1000 || code === 1001) admitted?.room.leave(admitted.seat, 'left')
     else lose()
   })

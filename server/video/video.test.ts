@@ -1,4 +1,4 @@
-/** Video rooms in the whole house, with light clients. What needs a browser is in web/e2e/video.test.ts. */
+/** Tests video rooms in the full app with lightweight clients. Browser tests are in web/e2e/video.test.ts. */
 import { fork } from 'node:child_process'
 import { randomUUID } from 'node:crypto'
 import { once } from 'node:events'
@@ -49,7 +49,7 @@ async function openRoom() {
 
 const watching = { mayPublish: false }
 
-test('nobody comes in without a good grant from a page of ours, and until then no process is started', async () => {
+test('rejects invalid grants and foreign origins without starting the media process', async () => {
   const { room, grant } = await openRoom()
   const [, content, signature] = grant('a', watching).split('.')
   const raised = Buffer.from(
@@ -78,7 +78,7 @@ test('nobody comes in without a good grant from a page of ours, and until then n
   expect(video.pid).toBeUndefined()
 })
 
-test('packets and words reach the others in the room; who only watches sends words alone, and few', async () => {
+test('media and messages reach the others in the room, and a viewer can only send rate-limited messages', async () => {
   const { enter, room } = await openRoom()
   const [a, b, w, elsewhere] = await Promise.all([enter('a'), enter('b'), enter('w', watching), (await openRoom()).enter('a', watching)])
   const heardBy = (client: typeof a) =>
@@ -96,7 +96,7 @@ test('packets and words reach the others in the room; who only watches sends wor
   expect([elsewhere.messages, elsewhere.received.size]).toEqual([[], 0])
   await expect(video.send(room, '字'.repeat(2001))).rejects.toThrow('at most')
 
-  // Nonsense ends the stay of who said it, and of nobody else.
+  // Invalid SDP disconnects only its sender.
   const { pid } = video
   b.tell({ type: 'answer', sdp: 'nonsense' })
   await b.ended
@@ -105,7 +105,7 @@ test('packets and words reach the others in the room; who only watches sends wor
   await Promise.all([a, w, elsewhere].map((client) => client.leave()))
 })
 
-test('a grant lets in once, and a flood of pings is cut off', async () => {
+test('a grant works only once, and a ping flood closes the socket', async () => {
   const { room, grant } = await openRoom()
   const given = grant('w', watching)
   await (await joinLightly(url, given)).leave()
@@ -116,7 +116,7 @@ test('a grant lets in once, and a flood of pings is cut off', async () => {
   await expect.poll(() => stranger.readyState, { timeout: 3000 }).toBe(WebSocket.CLOSED)
 })
 
-test('the media process calls no address that a page names, and multiplies no flood of reports', () => {
+test('strips client ICE candidates, and does not forward a flood of sender reports', () => {
   for (const end of ['', '\r\r\n', '\u2028\n'])
     expect(withoutCandidates(`a=mid:0\r\na=candidate:1 1 UDP 1 10.0.0.1 53 typ host${end}`)).toBe('a=mid:0\r\n')
   const stream = new Stream(true, () => {})
@@ -126,7 +126,7 @@ test('the media process calls no address that a page names, and multiplies no fl
   expect(passed).toBe(1)
 })
 
-test('a laptop that wakes up does not take the seat from the phone with which one went on; a page takes over its own lost line', async () => {
+test("an automatic reconnect replaces its own old connection, but not another device's", async () => {
   const { grant } = await openRoom()
   const knock = (id: string, isBack: boolean) => joinLightly(url, grant('a', watching), false, { id, isBack })
   const laptop = await knock('laptop', false)
@@ -138,7 +138,7 @@ test('a laptop that wakes up does not take the seat from the phone with which on
   await (await knock('laptop', true)).leave()
 })
 
-test('another process of the house records, speaks, throws out and closes', async () => {
+test('another process can record, send messages, remove a person and close the room', async () => {
   const { room, enter, grant, told } = await openRoom()
   const beside = await t.openBeside(t.dataDir)
   const other = beside.services.video
@@ -183,7 +183,7 @@ test('another process of the house records, speaks, throws out and closes', asyn
   }
 })
 
-test('a web process that is killed leaves no process behind and nobody present, and its recording is not lost', async () => {
+test('when a web process is killed, its media process exits, its stays end and its recording is recovered', async () => {
   const { room, grant, told } = await openRoom()
   await video.record(room, ['a'])
   const web = fork(join(import.meta.dirname, '../test/videoServer.ts'), [t.dataDir, String(clockAhead())], { execArgv: [] })
@@ -214,7 +214,7 @@ test('a web process that is killed leaves no process behind and nobody present, 
   }
 })
 
-test('an end that a listener did not take is told again', async () => {
+test('a leave event is delivered again if a listener rejects', async () => {
   const { enter, told } = await openRoom()
   const stop = video.listen((event) => (event.type === 'left' ? Promise.reject(new Error('the database is away')) : Promise.resolve()))
   await (await enter('w', watching)).leave('vanish')

@@ -1,4 +1,4 @@
-/** The engine of one process of the house. Until somebody comes into a room it is a timer and nothing else. */
+/** The video engine of one app process. Until a person joins a room, it runs only a timer. */
 import { randomUUID } from 'node:crypto'
 import type { IncomingMessage, Server } from 'node:http'
 import { join } from 'node:path'
@@ -18,15 +18,15 @@ export interface VideoSettings extends MediaSettings {
   relay?: Relay | undefined
 }
 
-/** Reaches the other processes of the house, with up to 7,900 bytes. What is said while one does not listen is lost to it. */
+/** Pub/sub between the app's processes, up to 7,900 bytes per message. A process that is not listening misses the message. */
 export interface Intercom {
   say(text: string): Promise<void>
-  /** Resolves when it listens; asked again, it mends a line that was lost. */
+  /** Resolves once subscribed. Calling it again restores a lost connection. */
   listen(hear: (text: string) => void): Promise<void>
 }
 
 export interface VideoOptions {
-  /** Shared by all processes of the house. */
+  /** Shared by all processes of the app. */
   folder: string
   sign: Sign
   log: Logger
@@ -34,7 +34,7 @@ export interface VideoOptions {
   intercom?: Intercom
 }
 
-/** A message for a room, or without one: what is ordered for it has changed. */
+/** A message for a room's participants. Without `message`, it signals that the room's stored state changed. */
 interface Call {
   from: string
   room: string
@@ -42,7 +42,7 @@ interface Call {
 }
 
 const mostMessageBytes = 6000
-/** Sockets that have shown no grant yet; beyond, the oldest makes room, so that idle ones keep nobody out. */
+/** Limit on sockets that have not sent a grant. Above it the oldest is closed, so that idle sockets cannot lock users out. */
 const mostUnknown = 1000
 
 export class Video implements VideoEngine {
@@ -51,11 +51,13 @@ export class Video implements VideoEngine {
   readonly #book: OrderBook
   readonly #owed: Owed
   readonly #media: MediaProcess
-  /** Those that this process serves. */
+  /** The rooms that this process serves. */
   readonly #rooms = new Map<string, Room>()
   #sockets: Promise<WebSocketServer> | undefined
   readonly #unknown = new Set<WebSocket>()
-  /** Grants that have been shown, and when each was given: every stay costs rows and a connection, so modules count what they give. */
+  /**
+   * Used grants and their issue times. Each stay costs database rows and a connection, so grants are single-use and modules can limit them.
+   */
   readonly #spent = new Map<string, number>()
   #timer: NodeJS.Timeout | undefined
   #hasStopped = false
@@ -68,7 +70,7 @@ export class Video implements VideoEngine {
     this.#media = new MediaProcess(settings, options.log, () => this.#rooms.forEach((room) => room.drop()))
   }
 
-  /** Of the media process, while one runs. */
+  /** The media process's id, if it is running. */
   get pid(): number | undefined {
     return this.#media.pid
   }
@@ -122,7 +124,7 @@ export class Video implements VideoEngine {
     return () => void this.#owed.listeners.delete(listener)
   }
 
-  /** Here, and wherever else the room may be served. */
+  /** Handles a notification locally and publishes it to the other processes. */
   async #call(room: string, message?: Call['message']): Promise<void> {
     const call: Call = { from: this.#me, room, message }
     await this.#take(call)
@@ -132,13 +134,13 @@ export class Video implements VideoEngine {
   async #take({ room: id, message }: Omit<Call, 'from'>): Promise<void> {
     if (message !== undefined) return this.#rooms.get(id)?.send(message.data, message.to)
     if (this.#sockets === undefined) return
-    // Read first: somebody may be coming in at this moment.
+    // Look up the room after the read, because a person may be joining right now.
     const ordered = await this.#book.read(id)
     this.#rooms.get(id)?.follow(ordered)
   }
 
   readonly #complain = (error: unknown): undefined => {
-    this.#options.log.error({ error }, 'video rooms are not kept as they should be')
+    this.#options.log.error({ error }, 'a video room operation failed')
   }
 
   readonly #overhear = (text: string): void => {
@@ -146,10 +148,13 @@ export class Video implements VideoEngine {
     if (call.from !== this.#me && this.#rooms.has(call.room)) this.#take(call).catch(this.#complain)
   }
 
-  /** Answers pages at `/api/video/<room>`, and tells what a process before it still owes. @param isOurs is this the origin of a page of ours? */
+  /**
+   * Serves WebSockets at `/api/video/<room>`, and starts delivering events left by earlier processes.
+   * @param isOurs checks whether an origin is the platform's
+   */
   serve(server: Server, isOurs: (origin: string, host: string) => boolean): void {
     const roomOf = ({ url = '' }: IncomingMessage) => /^\/api\/video\/([\w-]{1,64})$/.exec(url)?.[1]
-    // Some programs ask with every request for HTTP/2: those stay ordinary requests.
+    // Some clients send an h2c Upgrade header with every request. Treat those as normal requests.
     Object.assign(server, { shouldUpgradeCallback: (request: IncomingMessage) => roomOf(request) !== undefined })
     server.on('upgrade', (request: IncomingMessage, socket: Duplex, head: Buffer) => {
       socket.on('error', () => {})
@@ -198,7 +203,7 @@ export class Video implements VideoEngine {
     return undefined
   }
 
-  /** Done every few seconds: what is owed is told, and what the intercom may have lost is read from the book. */
+  /** Runs every few seconds. Delivers pending events, and reloads room state in case a pub/sub message was lost. */
   async keep(): Promise<void> {
     for (const [which, issuedAt] of this.#spent) if (Date.now() > issuedAt + 2 * goodMilliseconds) this.#spent.delete(which)
     await this.#owed.keep()
@@ -209,7 +214,7 @@ export class Video implements VideoEngine {
     if (this.#rooms.size > 0 && !this.#hasStopped) await this.#options.intercom?.listen(this.#overhear)
   }
 
-  /** Rooms stay open; their pages come again when somebody serves. */
+  /** Stops this engine. Rooms stay open, and clients reconnect when a process serves them again. */
   async stop(): Promise<void> {
     this.#hasStopped = true
     clearInterval(this.#timer)

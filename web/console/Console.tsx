@@ -1,4 +1,4 @@
-/** The office face: organisation tree on the left, one page of the selected organisation in the middle, the record beside it. */
+/** The desktop app for offices: the organisation tree on the left, the current page in the middle, and a detail pane on the right. */
 import { type ComponentType, Fragment, lazy, type ReactNode, Suspense } from 'react'
 import { holds } from '#contract/roles'
 import { useBranding } from '../shared/branding.tsx'
@@ -17,14 +17,14 @@ import { Undoing } from './ui/undo.tsx'
 
 const FirstRun = lazy(async () => ({ default: (await import('./administration/setup/FirstRun.tsx')).FirstRun }))
 
-/** The token of the link that `npm run setup` prints, if that link was opened. */
+/** Returns the token from the link that `npm run setup` prints, if the user opened that link. */
 const setupToken = (): string | undefined =>
   location.pathname === '/console/setup' ? /^#token=([\w-]+)/.exec(location.hash)?.[1] : undefined
 
 // Pasting a new link over an old one changes only the fragment, which does not load the page.
 window.addEventListener('hashchange', () => setupToken() !== undefined && location.reload())
 
-/** @param around what another build puts around all pages, once somebody is signed in */
+/** @param around wraps all pages after sign-in, so that another build can extend the console */
 export function Console({ around: Around = Fragment }: { around?: ComponentType<{ children: ReactNode }> }) {
   const t = useT()
   const { needsSetup } = useBranding()

@@ -1,7 +1,7 @@
 /**
- * The auditor on the console: reads who did what by keyboard, and finds out that somebody changed the audit behind the platform's back.
+ * The auditor reads the audit log in the console by keyboard, and detects a row that was changed directly in the database.
  *
- * Seen to fail: with the row left as it was.
+ * The test was confirmed to fail when the row is left unchanged.
  */
 import pg from 'pg'
 import type { Page } from 'playwright-core'
@@ -23,7 +23,7 @@ async function asOwner(query: string): Promise<void> {
   await owner.end()
 }
 
-test('the auditor finds who opened a member, and what was changed in the database itself', { timeout: 300_000 }, async () => {
+test('the auditor finds who opened a member record and detects tampering in the database', { timeout: 300_000 }, async () => {
   const secretary = await site.openAs('李阿普', '/console', { size: 'console' })
   await toPage(secretary, '党员')
   await rows(secretary).nth(2).click()
@@ -42,12 +42,12 @@ test('the auditor finds who opened a member, and what was changed in the databas
   await page.locator('.beside-record').getByText('members.getMember').waitFor()
   expect(await a11yViolations(page)).toEqual([])
   await saveScreenshot(page, 'console-audit')
-  // Closed by its button too, one goes on at the row. Seen to fail: the focus was nowhere.
+  // Closing the pane with its button also returns focus to the row.
   await page.locator('.beside-record').getByRole('button', { name: '关闭' }).click()
   await page.locator('.beside-record').waitFor({ state: 'detached' })
   await expect.poll(() => opened.evaluate((row) => row === document.activeElement)).toBe(true)
 
-  // On paper stands which entries these are, and who printed them.
+  // The printout shows the filters and who printed it.
   await page.emulateMedia({ media: 'print' })
   await page.getByText('时间：最早 至 现在').waitFor()
   await page.getByText('条件：谁办的 李阿普').waitFor()
@@ -62,7 +62,7 @@ test('the auditor finds who opened a member, and what was changed in the databas
   await page.getByText(/与当时写下的一致/).waitFor()
 
   await asOwner(`update platform.audit set actor_name = '别人' where operation = 'members.getMember' and actor_name = '李阿普'`)
-  // While it verifies the button takes no press.
+  // The button ignores clicks while verification runs.
   await page.locator('.ant-btn-loading').waitFor({ state: 'detached' })
   await page.getByRole('button', { name: '现在核对' }).click()
   await page.getByText(/处不符/).waitFor()
@@ -84,7 +84,7 @@ test('the auditor finds who opened a member, and what was changed in the databas
   await saveScreenshot(dark, 'console-audit-dark')
 })
 
-test('somebody else has no such page', { timeout: 120_000 }, async () => {
+test('a user who is not an auditor has no audit page', { timeout: 120_000 }, async () => {
   const page = await site.openAs('何明辉', '/console/audit', { size: 'console' })
   await expect.poll(() => page.getByText('您的岗位只管机器').count()).toBe(1)
 })

@@ -1,12 +1,12 @@
 /**
- * Seven days of a branch whose members walk along a stream without a signal. Three phones leave the range on the first day; its recorder
- * changes the plan while the secretary in the town changes it too, a member asks for leave, another speaks from the way, the recorder
- * opens the meeting, calls the roll and writes the record, and her phone dies in the middle of it. On the fifth day what one did is carried
- * to the town by another; on the seventh all are in range. Afterwards every act is on record exactly once, and the branch's duties are right.
+ * A branch works offline for seven days. Three phones lose their signal on day 1. The recorder edits the meeting plan while the secretary
+ * in town edits it too. One member asks for leave and another contributes from a patrol. The recorder starts the meeting, calls the roll
+ * and writes the minutes, and her phone crashes midway. On day 5 one member delivers another's offline package to town. On day 7 all phones
+ * are online. Every offline command must then be recorded exactly once, and the branch's duties must be correct.
  *
- * Simulated: the clocks of the phones (seven days pass in a minute, one clock is two days ahead, one a day behind), being out of range,
- * and the platform's clock as the phones hear it before the seventh day. Real: everything else; the week ends now, so that what the
- * phones wrote on the third day is four days old when it arrives.
+ * Simulated: the phones' clocks (seven days pass in a minute; one is two days ahead, one a day behind), the loss of signal, and the server
+ * time that the phones see before day 7. Everything else is real. The week ends now, so data written on day 3 is four days old when it
+ * arrives.
  */
 import { readFile } from 'node:fs/promises'
 import type { Browser, Page } from 'playwright-core'
@@ -26,9 +26,9 @@ const names = { recorder: '白云芬', onTheWay: '盘文亮', inTheField: '刀�
 const days = 7
 
 let site: TestSite
-/** Of the three phones: as old as in villages where there is such a browser. The page in the town is in one of today. */
+/** The browser of the three phones: the old Chromium used in villages, if available. The secretary in town uses a current one. */
 let browser: Browser
-/** The day of the story with this number, counted so that the last is today. */
+/** Returns the date of day `n` of the scenario. The last day is today. */
 let dayNumber: (n: number) => string
 beforeAll(async () => {
   site = await createTestSite({ dutyDue: true })
@@ -64,13 +64,13 @@ interface Owed {
   gatheringIds: string[]
 }
 
-/** The branch's duties as they stand. */
+/** Reads the branch's stored duties. */
 const dutiesNow = (ctx: Context) =>
   ctx.query(sql<Owed>`
     select rule_id as "ruleId", period, period_start, period_end, state, required, done, gathering_ids as "gatheringIds", why
     from duties.duty where organisation_id = ${organisationId} order by rule_id, period`)
 
-/** The same, computed again from nothing but the records. */
+/** Recalculates the branch's duties from the records alone. */
 async function dutiesAgain(ctx: Context): Promise<Owed[]> {
   await ctx.query(sql`delete from duties.duty where organisation_id = ${organisationId}`)
   await ctx.query(sql`update duties.outlook set look_again_on = '2000-01-01' where organisation_id = ${organisationId}`)
@@ -79,7 +79,7 @@ async function dutiesAgain(ctx: Context): Promise<Owed[]> {
   return dutiesNow(ctx)
 }
 
-/** Receipts of the owners of these three phones, whatever they were sent by. */
+/** Lists the command receipts of the three phone owners, however the commands were delivered. */
 const receipts = () =>
   transact(site.app.jobsPool, (ctx) =>
     ctx.query(sql<{ id: string; operation: string; outcome: string }>`
@@ -87,7 +87,7 @@ const receipts = () =>
       where account_id in (select id from platform.account where name = any(${Object.values(names)}::text[])) order by received_at, seq`),
   )
 
-/** How often things happened to the gathering. */
+/** Counts the gathering's events by type. */
 const happened = (gatheringId: string) =>
   transact(site.app.jobsPool, async (ctx) => {
     const rows = await ctx.query(sql<{ type: string; count: number }>`
@@ -96,7 +96,7 @@ const happened = (gatheringId: string) =>
     return Object.fromEntries(rows.map(({ type, count }) => [type.replace('meetings.', ''), count]))
   })
 
-/** Plans a theme day and tells the members. */
+/** Plans a theme day and notifies the members. */
 async function planThemeDay(page: Page, gatheringId: string, plannedStart: number): Promise<Whole> {
   const { items } = await ask<{ items: { id: string; name: string }[] }>(page, 'GET', `/organisations/${organisationId}/members?limit=200`)
   await ask(page, 'PUT', path(gatheringId), {
@@ -112,12 +112,12 @@ async function planThemeDay(page: Page, gatheringId: string, plannedStart: numbe
   return ask<Whole>(page, 'GET', path(gatheringId))
 }
 
-test('seven days offline: every act is on record exactly once, and the duties are right', { timeout: 240_000 }, async () => {
+test('after seven days offline, every command is recorded exactly once and the duties are correct', { timeout: 240_000 }, async () => {
   const gatheringId = crypto.randomUUID()
   const address = `/meetings/${organisationId}/${gatheringId}`
   const firstDay = Date.now() - days * dayMilliseconds
 
-  // Day 0, in range: the recorder plans a theme day for day 3; three phones put away what they need.
+  // Day 0, online: the recorder plans a theme day for day 3. The three phones fill their offline caches.
   const phoneOf = (of: PhoneOf) => Phone.open({ browser, url: site.url }, of)
   const [recorder, onTheWay, inTheField] = await Promise.all([
     phoneOf({ number: numbers.recorder, ahead: 0, at: firstDay }),
@@ -135,7 +135,7 @@ test('seven days offline: every act is on record exactly once, and the duties ar
   await saveScreenshot(recorder.page, 'border-0-in-range')
   for (const phone of phones) await phone.leave()
 
-  // Day 1: the recorder, out of range, changes title and time. In the town the secretary changes place and time.
+  // Day 1: the recorder changes the title and time offline. In town, the secretary changes the place and time.
   for (const phone of phones) await phone.wait(momentOn(1, '09:00'))
   await onTheWay.go(address)
   await onTheWay.page.getByRole('button', { name: '我会到' }).click()
@@ -166,7 +166,7 @@ test('seven days offline: every act is on record exactly once, and the duties ar
   await saveScreenshot(inTheField.page, 'border-2-leave')
   expect(await a11yViolations(inTheField.page)).toEqual([])
 
-  // Day 3: nine are in the room, one speaks from the way.
+  // Day 3: nine members attend in person and one contributes from a patrol.
   for (const phone of phones) await phone.wait(momentOn(3, '20:05'))
   await onTheWay.go(`${address}/patrol`)
   await onTheWay.page.getByLabel('或者写几句').fill('七号界碑完好，水渠同意先修上段。')
@@ -192,7 +192,7 @@ test('seven days offline: every act is on record exactly once, and the duties ar
   await recorder.page.getByText('已存在这部手机里').waitFor()
   const rollCalled = await recorder.outbox()
 
-  // The phone dies in the middle of writing. What was written and done is still there.
+  // The phone crashes while the recorder is writing. The draft and the outbox survive.
   await recorder.kill(`${address}/record`)
   await recorder.page.getByText('已存在这部手机里').waitFor()
   const note = recorder.page.getByLabel('说了什么、怎么定的').first()
@@ -207,7 +207,7 @@ test('seven days offline: every act is on record exactly once, and the duties ar
   await saveScreenshot(recorder.page, 'border-3-recorded')
   expect(await a11yViolations(recorder.page)).toEqual([])
 
-  // Day 5: what was done on the way is packed and handed over; its carrier reaches the town first.
+  // Day 5: the member on patrol packs his commands and gives them to a carrier, who reaches town first.
   for (const phone of phones) await phone.wait(momentOn(5, '10:00'))
   await onTheWay.go('/carry')
   await onTheWay.page.getByText('本机有 2 件事还没送到平台').waitFor()
@@ -228,7 +228,7 @@ test('seven days offline: every act is on record exactly once, and the duties ar
   expect(ofWay).toHaveLength(2)
   expect(ofField).toHaveLength(1)
   expect(await receipts()).toEqual([])
-  // The answer to the carrier's own leave is lost on the way back: it is sent once more.
+  // The response to the carrier's own leave request is lost, so the phone resends the request.
   await inTheField.comeBack({ lost: true })
   await inTheField.page.getByText(/平台 .* 收到，共 2 件/).waitFor({ timeout: 30_000 })
   await inTheField.go('/sync')
@@ -236,9 +236,9 @@ test('seven days offline: every act is on record exactly once, and the duties ar
   await saveScreenshot(inTheField.page, 'border-5-delivered')
   expect(new Set((await receipts()).map(({ id }) => id))).toEqual(new Set([...ofWay, ...ofField]))
 
-  // Day 7: all are in range. What was carried is sent once more by the phone it was done on.
+  // Day 7: all phones are online. The original phone resends the commands that the carrier delivered.
   for (const phone of phones) await phone.wait(Date.now())
-  // Plan, beginning, roll and record at least: taps may have travelled apart.
+  // At least plan, start, roll call and minutes. The roll-call taps may be separate commands.
   expect(ofRecorder.length).toBeGreaterThanOrEqual(4)
   expect(await onTheWay.outbox()).toEqual(ofWay)
   await onTheWay.comeBack()
@@ -254,7 +254,7 @@ test('seven days offline: every act is on record exactly once, and the duties ar
   expect(await a11yViolations(recorder.page)).toEqual([])
   await saveScreenshot(recorder.page, 'border-7-told')
 
-  // Both sides changed the time: the recorder decides. The words from the way count as present.
+  // Both users changed the time, so the recorder resolves the conflict. The patrol contribution counts as attendance.
   await recorder.page.getByRole('link', { name: '两边都改过的地方' }).click()
   await recorder.page.getByText('平台上已记录的').waitFor()
   await expect.poll(() => recorder.page.getByRole('button', { name: '用已记录的' }).count()).toBe(1)
@@ -275,7 +275,7 @@ test('seven days offline: every act is on record exactly once, and the duties ar
   await saveScreenshot(town, 'border-7-confirmed')
   expect(await a11yViolations(town)).toEqual([])
 
-  // On record: what each phone held, each act once, as it was told.
+  // Every command from every outbox is recorded once, with the content that was entered.
   const done = await receipts()
   expect(done.map(({ id }) => id).toSorted()).toEqual([...new Set(done.map(({ id }) => id))].toSorted())
   for (const id of outboxes.flat()) expect(done.filter((act) => act.id === id)).toHaveLength(1)
@@ -288,7 +288,7 @@ test('seven days offline: every act is on record exactly once, and the duties ar
   expect(whole.roster.filter(({ state }) => state === 'PRESENT_ONSITE')).toHaveLength(9)
   expect([stateOf(names.onTheWay), stateOf(names.inTheField)]).toEqual(['PRESENT_ONLINE', 'LEAVE'])
   expect(whole.contributions).toHaveLength(1)
-  // The clock that was two days ahead has been put right.
+  // The timestamp from the clock that was two days ahead has been corrected.
   expect(Math.abs(Date.parse(whole.contributions[0]?.deviceAt ?? '') - momentOn(3, '20:05'))).toBeLessThan(300_000)
   const events = await happened(gatheringId)
   console.log(`border village: ${done.length} acts of three phones; ${JSON.stringify(events)}`)
@@ -304,7 +304,7 @@ test('seven days offline: every act is on record exactly once, and the duties ar
     'gathering.planned': 3,
   })
 
-  // The duty of the month is met by it, and all duties are what the records say.
+  // The gathering meets the monthly duty, and the stored duties match a recalculation.
   const met = (duty: Owed) => duty.ruleId === 'MEET-THEME' && duty.period === dayNumber(3).slice(0, 7)
   const { jobsPool } = site.app
   await expect
@@ -318,13 +318,13 @@ test('seven days offline: every act is on record exactly once, and the duties ar
   await saveScreenshot(town, 'border-8-duties')
 })
 
-test('two marks of one person within half a second both hold', async () => {
+test('two roll-call marks for one member within half a second are both applied', async () => {
   const page = await site.openAs(names.recorder, '/')
   const gatheringId = crypto.randomUUID()
   await planThemeDay(page, gatheringId, Date.now() - 600_000)
   await ask(page, 'PUT', `${path(gatheringId)}/start`, { at: new Date().toISOString() })
   const before = await receipts()
-  // The answer to the first has not come when the second is made.
+  // The second mark is made before the response to the first arrives.
   const both = Promise.withResolvers<void>()
   await page.route('**/api/me/acts/*', async (route) => {
     await both.promise

@@ -1,4 +1,4 @@
-/** A real Chromium for the end-to-end stories, today's and one of 2021, and a Chinese font for them, on a machine that has none of it. */
+/** Provides a current Chromium, a 2021 Chromium and a Chinese font for the end-to-end tests, even on a machine that has none installed. */
 import { execFile, execFileSync } from 'node:child_process'
 import { createReadStream, createWriteStream, existsSync, readFileSync, statfsSync } from 'node:fs'
 import { mkdir, rename, rm, writeFile } from 'node:fs/promises'
@@ -13,7 +13,7 @@ import { type Browser, chromium, selectors } from 'playwright-core'
 const require = createRequire(import.meta.url)
 const cache = fileURLToPath(new URL('../../node_modules/.cache/yigongli', import.meta.url))
 
-/** For a closed network: nothing is fetched that a story did not ask for. */
+/** Flags for a closed network: the browser makes no background requests. */
 const quiet = [
   '--no-sandbox',
   '--disable-gpu',
@@ -25,12 +25,13 @@ const quiet = [
   '--font-render-hinting=none',
 ]
 
-/** `today`: the newest there is; `old`: Chromium 92, as in phones of the villages. */
+/** `today` is the newest available Chromium. `old` is Chromium 92, as found on phones in villages. */
 export type Age = 'today' | 'old'
 
 /**
- * Starts a browser. @param flags further command-line flags, for example for a fake camera
- * @throws Error when no Chromium can be found or started
+ * Starts a browser.
+ * @param flags extra command-line flags, for example for a fake camera
+ * @throws Error if Chromium cannot be found or started
  */
 export async function launch(flags: readonly string[] = [], age: Age = 'today'): Promise<Browser> {
   const { executablePath, libraries } = await (age === 'old' ? findOldChromium() : findChromium())
@@ -43,7 +44,10 @@ export async function launch(flags: readonly string[] = [], age: Age = 'today'):
   })
 }
 
-/** Pictures of pages pass through shared memory, or through files on the disk where there is little of it: that costs a tenth more. */
+/**
+ * Checks for more than 1 GiB of free shared memory. With less, Chromium passes rendered frames through disk files, which is about 10%
+ * slower.
+ */
 function hasSharedMemory(): boolean {
   if (!existsSync('/dev/shm')) return false
   const { bavail, bsize } = statfsSync('/dev/shm')
@@ -52,11 +56,11 @@ function hasSharedMemory(): boolean {
 
 interface Found {
   executablePath: string
-  /** Folder of the libraries it needs and this machine lacks. */
+  /** Folder with shared libraries that the browser needs and this machine lacks. */
   libraries?: string
 }
 
-/** Unpacks the browser if it has to be; called once before the stories, so that they do not do it side by side. */
+/** Locates Chromium and unpacks it if needed. Called once before the tests so that they do not unpack it in parallel. */
 export async function findChromium(): Promise<Found> {
   const named = process.env['CHROME_PATH']
   if (named !== undefined && named !== '') {
@@ -73,7 +77,7 @@ export async function findChromium(): Promise<Found> {
   return canRun(executablePath) ? { executablePath } : { executablePath, libraries: join(folder, 'al2023', 'lib') }
 }
 
-/** Why there is no old Chromium here; undefined where there is one. It is packed for one kind of machine only. */
+/** The reason why the old Chromium is unavailable, or undefined if it is available. The packaged build runs only on Linux x64. */
 export const noOldChromium =
   (process.env['OLD_CHROME_PATH'] ?? '') !== '' || (process.platform === 'linux' && process.arch === 'x64')
     ? undefined
@@ -91,13 +95,16 @@ async function findOldChromium(): Promise<Found> {
     await pipeline(createReadStream(packed), createBrotliDecompress(), createWriteStream(half, { mode: 0o755 }))
     await rename(half, executablePath)
   }
-  // It needs the same libraries as the one of today.
+  // The old Chromium needs the same libraries as the current one.
   return canRun(executablePath) ? { executablePath } : { executablePath, libraries: join(await unpackChromium(), 'al2023', 'lib') }
 }
 
 let helped: Promise<void> | undefined
 
-/** Playwright asks elements for `checkVisibility`, which came with Chromium 105: given to it where it looks for them, and not to the pages. */
+/**
+ * Polyfills `checkVisibility` (added in Chromium 105), which Playwright calls. Only Playwright's isolated context gets the polyfill, not
+ * the pages.
+ */
 function helpOldChromium(): Promise<void> {
   helped ??= selectors.register(
     'old',
@@ -135,7 +142,7 @@ function systemChromium(): string | undefined {
   return paths.find((path) => existsSync(path))
 }
 
-/** The folder with the browser out of the package, complete or not there at all. */
+/** Unpacks the packaged Chromium atomically and returns its folder. */
 async function unpackChromium(): Promise<string> {
   const entry = require.resolve('@sparticuz/chromium')
   const { version } = JSON.parse(readFileSync(join(dirname(entry), '..', '..', 'package.json'), 'utf8')) as { version: string }
@@ -143,7 +150,7 @@ async function unpackChromium(): Promise<string> {
   if (existsSync(folder)) return folder
   const half = `${folder}.${process.pid}`
   await mkdir(half, { recursive: true })
-  // The package unpacks into the system's folder for temporary files; naming it the runtime of a cloud adds the libraries.
+  // The package unpacks into TMPDIR. It also unpacks its libraries when it detects AWS Lambda.
   const script = `(await import('@sparticuz/chromium')).default.executablePath()`
   await promisify(execFile)(process.execPath, ['--input-type=module', '-e', script], {
     cwd: dirname(fileURLToPath(import.meta.url)),
@@ -167,7 +174,7 @@ function canRun(program: string): boolean {
   }
 }
 
-/** A font configuration with two weights of Noto Sans SC and nothing else, so that pictures are the same everywhere. */
+/** Writes a font configuration with only two weights of Noto Sans SC, so that screenshots match on all machines. */
 async function writeFontConfig(): Promise<string> {
   const fonts = dirname(require.resolve('@expo-google-fonts/noto-sans-sc/package.json'))
   const folders = ['400Regular', '700Bold'].map((weight) => `<dir>${escapeXml(join(fonts, weight))}</dir>`)

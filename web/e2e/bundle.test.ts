@@ -17,7 +17,7 @@ beforeAll(async () => {
 })
 afterAll(() => site.close())
 
-test(`a first visit to the phone app fetches at most ${mostKilobytes} KB of script and style, gzip`, async () => {
+test(`a first visit to the phone app fetches at most ${mostKilobytes} KB of gzipped scripts and styles`, async () => {
   const page = await site.open('/')
   const fetched = new Map<string, () => Promise<Buffer>>()
   page.on('response', (response) => {
@@ -35,7 +35,7 @@ test(`a first visit to the phone app fetches at most ${mostKilobytes} KB of scri
   expect(kilobytes).toBeLessThanOrEqual(mostKilobytes)
 })
 
-test('the pages of the extranet hold no page, sentence or operation of the intranet', () => {
+test('the extranet bundle contains no intranet page, message or operation', () => {
   const { dist } = inject('demo')
   const files = readdirSync(dist, { recursive: true, encoding: 'utf8' }).filter((file) => /\.(js|css|html|json)$/.test(file))
   expect(files.length).toBeGreaterThan(10)

@@ -1,6 +1,6 @@
 /**
- * Hand-over without any network: the recorder's phone shows codes, another phone reads them with its camera, carries them to where there is
- * a network, delivers, and shows the receipt back; the same package comes to the town once more as a file. Each thing done is on record once.
+ * Offline transfer. The recorder's phone shows QR codes. A second phone scans them, uploads the package once it is online, and shows the
+ * receipt to the first phone. The same package is also uploaded as a file. Each command must be recorded once.
  */
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -21,7 +21,7 @@ const secretary = '李阿普'
 let site: TestSite
 let folder: string
 let browser: Browser
-/** What the camera of every phone sees. */
+/** Path of the video file that every phone's fake camera plays. */
 let film: string
 
 beforeAll(async () => {
@@ -41,7 +41,7 @@ afterAll(async () => {
   await rm(folder, { recursive: true, force: true })
 })
 
-/** A phone with a camera; the person signs in with one tap. */
+/** Opens a phone with a camera and signs in as a demo user. */
 async function phone(name: string): Promise<Page> {
   const context = await browser.newContext({
     viewport: { width: 360, height: 780 },
@@ -56,7 +56,7 @@ async function phone(name: string): Promise<Page> {
   await page.goto(site.url)
   await page.locator('.sign-in-demo button', { hasText: name }).first().click()
   await page.locator('.tabs').waitFor()
-  // In range: the app itself, what its owner may see, and the keys are kept on the phone.
+  // While online, the phone caches the app, the user's data and the keys.
   await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined))
   await go(page, '/sync')
   await page.getByText(/^今天 \d/).waitFor()
@@ -72,7 +72,7 @@ async function pictureOf(text: string): Promise<Buffer> {
   return qrcode.toBuffer(text, { width: 420, margin: 6 })
 }
 
-/** From now on the camera sees these pictures in turn, a little tilted, each for a while. It looks at the film when it is opened. */
+/** Makes the fake camera show these pictures in turn, slightly tilted. The camera reads the file when it is opened. */
 async function show(pictures: readonly Buffer[]): Promise<void> {
   const frames = await Promise.all(
     pictures.map(async (picture) => {
@@ -87,7 +87,7 @@ async function show(pictures: readonly Buffer[]): Promise<void> {
   await writeFile(film, Buffer.concat(frames.flatMap((frame) => Array.from({ length: 12 }, () => frame))))
 }
 
-/** Every code of the series on this page, as somebody stepping through it sees them. */
+/** Steps through the page's series of QR codes and takes a screenshot of each. */
 async function codes(page: Page, series: Locator): Promise<Buffer[]> {
   const total = Number(/共 (\d+) 张/.exec((await series.locator('.codes-place').textContent()) ?? '')?.[1])
   const pictures: Buffer[] = []
@@ -103,7 +103,7 @@ async function readPicture(picture: Buffer): Promise<string | undefined> {
   return jsqr(Uint8ClampedArray.from(data), info.width, info.height)?.data
 }
 
-/** Acts with a receipt, and packages, as they stand on record. */
+/** Counts the stored commands, packages and recent roll-call events. */
 const onRecord = () =>
   transact(site.app.jobsPool, (ctx) =>
     ctx.get(sql<{ acts: number; packages: number; present: number }>`
@@ -111,7 +111,7 @@ const onRecord = () =>
         (select count(*)::int from platform.event where type = 'meetings.gathering.rollCalled' and at > now() - interval '1 hour') as present`),
   )
 
-test('a package goes from phone to phone by codes, to the platform, and its receipt back', async () => {
+test('a package reaches the server through a second phone by QR codes, and its receipt comes back', async () => {
   const mine = await phone(recorder)
   const draft = await mine.evaluate(async () => {
     const headers = { 'x-device-id': localStorage.getItem('yigongli.device') ?? '' }
@@ -128,7 +128,7 @@ test('a package goes from phone to phone by codes, to the platform, and its rece
   await mine.getByRole('button', { name: '打成包裹' }).waitFor()
   const before = await onRecord()
 
-  // Up the stream: no network. What is done stays on the phone and is packed.
+  // Offline, the commands stay on the phone and are packed.
   await mine.context().setOffline(true)
   await go(mine, draft)
   await names.nth(1).click()
@@ -153,7 +153,7 @@ test('a package goes from phone to phone by codes, to the platform, and its rece
   const name = (await mine.locator('article h3').first().textContent()) ?? ''
   expect(name).toMatch(/^包裹 [0-9A-F]{4}-[0-9A-F]{4}$/)
 
-  // Another phone, without a network too, reads them; a code of something else in between is told apart.
+  // A second offline phone scans the codes and rejects an unrelated code among them.
   const theirs = await phone(carrier)
   await go(theirs, '/carry/others')
   await theirs.getByText('还没有替人带的包裹').waitFor()
@@ -170,7 +170,7 @@ test('a package goes from phone to phone by codes, to the platform, and its rece
   await saveScreenshot(theirs, 'carry-carried')
   expect(await onRecord()).toEqual(before)
 
-  // In the town the carrier's phone delivers by itself.
+  // Once online, the carrier's phone uploads the package automatically.
   await theirs.context().setOffline(false)
   await theirs.getByText(/平台 .* 收到，共 [12] 件/).waitFor({ timeout: 30_000 })
   const after = await onRecord()
@@ -180,18 +180,18 @@ test('a package goes from phone to phone by codes, to the platform, and its rece
   expect(await a11yViolations(theirs)).toEqual([])
   await show(await codes(theirs, theirs.locator('.codes')))
 
-  // Back in the village, still without a network, the recorder reads the receipt.
+  // The recorder, still offline, scans the receipt.
   await mine.getByRole('button', { name: '读回执' }).click()
   await mine.getByText('收到回执').waitFor({ timeout: 60_000 })
   await mine.getByText(/其中 [12] 件已有回执/).waitFor()
   await saveScreenshot(mine, 'carry-received')
 
-  // In range again the phone sends the same by itself: on record it stays once.
+  // Once online, the recorder's phone resends the commands. They are not recorded twice.
   await mine.context().setOffline(false)
   await mine.getByText('本机没有等着送出的事').waitFor({ timeout: 30_000 })
   expect(await onRecord()).toEqual(after)
 
-  // The file comes to the town too, whole and altered.
+  // The package is also uploaded as a file, first intact and then altered.
   const office = await site.openAs(secretary, '/console/me/carry', { size: 'console' })
   const input = office.locator('input[type=file]')
   const bring = (fileName: string, text: string) =>

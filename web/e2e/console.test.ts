@@ -1,14 +1,13 @@
 /**
- * The console as its people use it: a recorder holds a meeting by keyboard alone and the secretary confirms it; the township
- * registers a member and is told at the field what is wrong; the county founds a branch by document; and every page has its states,
- * with nothing in the way of people with a disability.
+ * Main console flows: a recorder runs a meeting by keyboard and the secretary confirms it, the member form shows errors at the field, and
+ * the county founds a branch by document. Also checks page states and accessibility.
  */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { timeOf } from '../shared/dates.ts'
 import { a11yViolations, type TestSite, checkBothThemes, saveScreenshot, createTestSite, toPage } from './testSite.ts'
 
-/** A story walks through many pages; on a busy machine each takes its time. */
+/** Each test visits many pages, which load slowly on a busy machine. */
 const storyMilliseconds = 300_000
 
 let site: TestSite
@@ -25,14 +24,17 @@ async function openConsole(person: string, look: { theme?: 'light' | 'dark' } = 
   return page
 }
 
-/** What has the focus, as a reader would say it. */
+/** Returns the accessible name of the focused element. */
 const focused = (page: Page) =>
   page.evaluate(() => {
     const element = document.activeElement as HTMLInputElement | null
     return element?.getAttribute('aria-label') ?? element?.labels?.[0]?.textContent ?? element?.textContent ?? ''
   })
 
-/** Presses Tab until the thing with this name has the focus. @throws Error when no Tab leads there */
+/**
+ * Presses Tab until the element with this name has focus.
+ * @throws Error if Tab never reaches it
+ */
 async function tabTo(page: Page, name: string | RegExp, key = 'Tab'): Promise<void> {
   for (let n = 0; n < 120; n += 1) {
     const here = await focused(page)
@@ -42,21 +44,21 @@ async function tabTo(page: Page, name: string | RegExp, key = 'Tab'): Promise<vo
   throw new Error(`no key leads to ${String(name)}`)
 }
 
-/** Keys pressed within one frame of the page; what the page does in the next two has been done. */
+/** Dispatches the keys within one animation frame, then waits two frames. */
 const pressAtOnce = (page: Page, ...keys: string[]) =>
   page.evaluate(async (all) => {
     for (const key of all) document.activeElement?.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }))
     for (let n = 0; n < 2; n += 1) await new Promise((resolve) => void requestAnimationFrame(resolve))
   }, keys)
 
-/** Nothing is being read any more. */
+/** Waits until the page has finished loading data. */
 const settled = async (page: Page) => {
   await page.waitForLoadState('networkidle')
   await page.locator('[data-state="loading"]').waitFor({ state: 'detached' })
 }
 
 test(
-  'a recorder plans, notifies, calls the roll and writes the record by keyboard alone; the secretary confirms and archives',
+  'a recorder plans, notifies, calls the roll and writes minutes by keyboard, and the secretary confirms and archives',
   async () => {
     const page = await openConsole('白云芬')
     await page.keyboard.press('Control+k')
@@ -90,7 +92,7 @@ test(
     await page.locator('.roll-table').waitFor()
     await tabTo(page, /，应到$/)
     for (const key of ['1', '2', '4']) await page.keyboard.press(key)
-    // Fingers that are faster than the page: nobody is called back to the reason. Whoever waits chooses it.
+    // If the user types faster than the page renders, focus does not jump back to the leave reason. A user who waits can choose the reason.
     await pressAtOnce(page, '3', 'Enter')
     expect(await focused(page)).toMatch(/，应到$/)
     await page.keyboard.press('ArrowUp')
@@ -102,7 +104,7 @@ test(
     await arithmetic.getByText('应到 11 · 实到 2').waitFor()
     await arithmetic.getByText(/还差4人/).waitFor()
     expect(await a11yViolations(page)).toEqual([])
-    // The analysis may have taken the focus; the next of those not yet called has it again.
+    // The accessibility check may have moved focus. Return to the next unmarked member.
     await tabTo(page, /，应到$/)
     for (const key of ['1', '1', '1', '1', '1', '1', '1']) await page.keyboard.press(key)
     await arithmetic.getByText('应到 11 · 实到 9').waitFor()
@@ -146,8 +148,8 @@ test(
     await secretary.keyboard.type('漏记')
     await secretary.keyboard.press('Enter')
     await secretary.getByText(/^已提交，等另一个人/).waitFor()
-    // What two people vouched for is changed by two.
-    // Was: the button on the phone opened the office face, cut off at the edge.
+    // Changing a confirmed record needs two people. On a phone, the approval must open in the phone app, because the console does not fit
+    // the screen.
     const other = await site.openAs('白云芬', '/')
     await other.locator('a[href*=agreements]').filter({ hasText: '去办' }).click()
     await other.getByText(/会议延长十分钟.*理由：漏记/).waitFor()
@@ -165,7 +167,7 @@ test(
 )
 
 test(
-  'what is wrong with a member stands at the field; a newer version is shown before it is replaced',
+  'the member form shows errors at the field and shows a newer version before overwriting it',
   async () => {
     const page = await openConsole('李阿普')
     await toPage(page, '党员')
@@ -179,10 +181,10 @@ test(
     const form = page.locator('.member-form')
     await form.waitFor()
     expect(await a11yViolations(page)).toEqual([])
-    // Was: options without their words.
+    // Regression check: options must not show raw translation keys.
     expect(await form.innerText()).not.toContain('console.')
 
-    // Was: Esc threw away what was typed about somebody new.
+    // Regression check: Esc must keep the draft of a new member.
     await page.keyboard.press('Escape')
     await page.getByRole('button', { name: '登记党员' }).click()
     await form.getByLabel('姓名').fill('李小满')
@@ -197,7 +199,7 @@ test(
     await page.keyboard.press('Enter')
     await form.waitFor()
 
-    // A second tab of the same person: drafts are each tab's own.
+    // A second tab of the same user. Each tab has its own drafts.
     const other = await page.context().newPage()
     await other.goto(page.url())
     await other.locator('.reveal button', { hasText: '修改' }).click()
@@ -236,7 +238,7 @@ test(
 )
 
 test(
-  'the county founds a branch by document: seen before, asked once, on record after',
+  'the county founds a branch by document, with a preview and one confirmation',
   async () => {
     const page = await openConsole('杨志强')
     await page.keyboard.press('Control+k')
@@ -270,7 +272,7 @@ test(
 )
 
 test(
-  'every page stands without barriers in light and dark, and without an error',
+  'every page has no errors or accessibility violations in light and dark themes',
   async () => {
     const page = await openConsole('周丽萍')
     const errors: string[] = []
@@ -313,7 +315,7 @@ test(
 )
 
 test(
-  'each page says what is missing: nothing there, no network, refused, not for this post',
+  'pages show the empty, offline, not-found and wrong-post states',
   async () => {
     const page = await openConsole('周丽萍')
     await toPage(page, '党员')

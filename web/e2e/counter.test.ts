@@ -1,6 +1,6 @@
 /**
- * A morning at the counter of a township by keyboard alone: ten frequent tasks with their keys counted, three of them without a network. A character that is
- * typed is a key; a card that is read is one.
+ * Runs ten frequent tasks at a township counter by keyboard only, three of them offline, and counts the keystrokes. A typed character and a
+ * card read each count as one.
  */
 import { randomBytes } from 'node:crypto'
 import { mkdtemp, rm } from 'node:fs/promises'
@@ -32,7 +32,7 @@ const born = (name: string, day: string) => {
 const [granny, farmer, widow] = [born('盘阿婆', '19400102'), born('邓大山', '19800102'), born('李秀英', '19750102')]
 const child = born('李小苗', `${new Date().getFullYear() - 9}0102`)
 
-/** Keys by task, and every field that was filled in, with the person it was asked of. */
+/** Keystrokes per task. `fields` lists each filled field with the visitor it belongs to. */
 const keys: Record<string, number> = {}
 const fields: string[] = []
 let [task, visitor] = ['', '']
@@ -59,7 +59,7 @@ function calledOf(field: HTMLInputElement): string {
   return group ? `${group} ${field.getAttribute('aria-label') ?? ''}` : (field.labels?.[0]?.textContent ?? '')
 }
 
-/** Answers the question that has the focus, and moves on. */
+/** Types into the focused field and moves to the next one. */
 async function answer(text: string) {
   await noteField()
   await type(text)
@@ -71,7 +71,7 @@ async function choose(digit: string) {
   await press(digit)
 }
 
-/** A reader types the card and Enter. */
+/** Simulates an ID card reader, which types the card's data and then Enter. */
 async function readCard({ name, number }: typeof granny) {
   await noteField()
   await page.keyboard.type(`${name} 女 哈尼 ${number}`)
@@ -79,7 +79,7 @@ async function readCard({ name, number }: typeof granny) {
   count(1)
 }
 
-/** @param key F2 for the next person, F4 for the same */
+/** @param key F2 for the next visitor, F4 for the same visitor */
 async function begin(name: string, key: string, initials: string, item: string, who?: typeof granny) {
   task = name
   if (who !== undefined) visitor = who.name
@@ -89,7 +89,10 @@ async function begin(name: string, key: string, initials: string, item: string, 
   await shown(item).waitFor()
 }
 
-/** @returns number and code on the receipt */
+/**
+ * Submits the application.
+ * @returns the case number and the code on the receipt
+ */
 async function receive(): Promise<string[]> {
   await press('Control+Enter')
   await shown('收件回执').waitFor()
@@ -108,7 +111,7 @@ async function doItNow() {
   await press('Enter')
 }
 
-/** The case as whoever holds this receipt reads it. */
+/** Fetches the case with the number and code from its receipt. */
 async function follow([number = '', secret = '']: string[]) {
   const url = `/api/followed/${number.replaceAll('-', '')}`
   const answered = await site.app.http.inject({ url, headers: { 'x-secret': secret.replaceAll('-', '') } })
@@ -117,7 +120,7 @@ async function follow([number = '', secret = '']: string[]) {
 
 async function applyForAllowance() {
   await answer('6230000000001234')
-  // Her situation and her papers are passed over; the result is electronic.
+  // Skip the circumstances and the documents, and choose electronic delivery.
   await press('Enter', 'Enter')
   await choose('1')
   return receive()
@@ -125,7 +128,7 @@ async function applyForAllowance() {
 
 let allowance: string[]
 
-test('with a network: six tasks', { timeout: 300_000 }, async () => {
+test('a clerk completes six tasks online', { timeout: 300_000 }, async () => {
   await checkPage(page, 'counter-items')
   await begin('a senior card', 'F2', 'lnryd', '老年人优待证', granny)
   await readCard(granny)
@@ -141,7 +144,7 @@ test('with a network: six tasks', { timeout: 300_000 }, async () => {
   await shown('收件回执').getByText('待受理').waitFor()
   expect((await follow(allowance)).entries[0]?.answers).toMatchObject({ applicant: { name: granny.name }, delivery: 'ELECTRONIC' })
 
-  // Her account does not stay in the form when somebody else is typed over her.
+  // The prefilled bank account is cleared when another person's ID number is entered.
   await begin('aside', 'F4', 'xels', '小额临时救助')
   expect(await page.getByLabel('钱打到哪个账号').inputValue()).toBe('6230000000001234')
   await page.getByLabel('身份证号').fill(farmer.number)
@@ -185,7 +188,7 @@ test('with a network: six tasks', { timeout: 300_000 }, async () => {
   expect(text).not.toContain(farmer.name)
 })
 
-test('the queue goes on without a network, over a reload, and is handed back', async () => {
+test('the queue works offline after a reload and syncs on reconnection', async () => {
   await page.evaluate(async () => void (await navigator.serviceWorker.ready))
   const desk = await page.context().newPage()
   await desk.goto(`${site.url}/console/queue`)
@@ -205,7 +208,7 @@ test('the queue goes on without a network, over a reload, and is handed back', a
   await desk.close()
 })
 
-test('without a network, over a reload three days later: four tasks, and everything arrives once', { timeout: 300_000 }, async () => {
+test('applications taken offline survive a reload three days later and are each submitted once', { timeout: 300_000 }, async () => {
   await page.evaluate(async () => void (await navigator.serviceWorker.ready))
   await page.context().setOffline(true)
   await page.reload()
@@ -220,7 +223,7 @@ test('without a network, over a reload three days later: four tasks, and everyth
     .png()
     .toBuffer()
   const choosing = page.waitForEvent('filechooser')
-  // The browser has heard of that wish before the key is pressed.
+  // Wait one frame so that the browser registers the file chooser listener before the key press.
   await page.evaluate(() => new Promise(requestAnimationFrame))
   await press('Space')
   await (await choosing).setFiles(['scan10.png', 'scan2.png'].map((name) => ({ name, mimeType: 'image/png', buffer })))
@@ -242,7 +245,7 @@ test('without a network, over a reload three days later: four tasks, and everyth
   await doItNow()
   await print()
 
-  // The old lady's son asks once more for what she has asked for; this is none of the ten.
+  // The old woman's son submits a duplicate of her application. This is not one of the ten tasks.
   await page.context().addInitScript(`globalThis.Date = (${dateAhead.toString()})(Date, () => ${clockAhead() + 3 * 86_400_000})`)
   await page.reload()
   await taken().getByText('3 件待送出').waitFor()
@@ -266,7 +269,7 @@ test('without a network, over a reload three days later: four tasks, and everyth
     story: '房子漏雨',
   })
 
-  // A child does not ask for themselves. The receipt that went home holds once it is put right.
+  // A child cannot apply alone. The printed receipt stays valid after the correction.
   task = 'correct what was refused'
   visitor = child.name
   await taken().getByText('1 件被退回').waitFor()
@@ -281,7 +284,7 @@ test('without a network, over a reload three days later: four tasks, and everyth
   expect(await taken().getByText('被退回').count()).toBe(0)
 })
 
-/** An A4 page with grain and lines of print, as a scanner makes it at 300 dots an inch. A small one is enough, unless SCANS=full (docs/benchmarks.md). */
+/** Generates a noisy A4 page with lines of print, like a 300 dpi scan. The image is small unless SCANS=full (docs/benchmarks.md). */
 async function scanned(n: number) {
   const [width, height] = process.env['SCANS'] === 'full' ? [2480, 3508] : [124, 175]
   const grain = randomBytes(width * height)
@@ -295,58 +298,55 @@ async function scanned(n: number) {
   return path
 }
 
-test(
-  'eighty pages without a network: none is left out, they arrive in their order, and the office turns them',
-  { timeout: 600_000 },
-  async () => {
-    const paths: string[] = []
-    for (let n = 80; n > 0; n -= 1) paths.push(await scanned(n))
-    await page.evaluate(async () => void (await navigator.serviceWorker.ready))
-    await page.reload()
-    await page.getByText(/备用编号/).waitFor()
-    await page.context().setOffline(true)
-    await begin('aside', 'F2', 'gljt', '高龄津贴', born('盘阿公', '19390102'))
-    await readCard(born('盘阿公', '19390102'))
-    await page.getByLabel('钱打到哪个账号').fill('6230000000009999')
-    await page.getByRole('radio', { name: /电子送达/ }).check()
-    const choice = page.getByLabel('加扫描件或照片')
-    // A disk that is full after forty keeps none, and says so once. A lowered quota would do, but Chromium hears of it only after half a minute.
-    await page.evaluate(() => {
-      // oxlint-disable-next-line typescript/unbound-method -- called with its store
-      const { put } = IDBObjectStore.prototype
-      let pages = 0
-      IDBObjectStore.prototype.put = function (value, key) {
-        if (typeof key === 'string' && key.startsWith('file ') && (pages += 1) === 40) throw new DOMException('', 'QuotaExceededError')
-        return put.call(this, value, key)
-      }
-    })
-    await choice.setInputFiles(paths)
-    await page.getByRole('alert').getByText('这 80 页都没有加上').waitFor()
+test('eighty pages scanned offline all arrive in order, and the office can page through them', { timeout: 600_000 }, async () => {
+  const paths: string[] = []
+  for (let n = 80; n > 0; n -= 1) paths.push(await scanned(n))
+  await page.evaluate(async () => void (await navigator.serviceWorker.ready))
+  await page.reload()
+  await page.getByText(/备用编号/).waitFor()
+  await page.context().setOffline(true)
+  await begin('aside', 'F2', 'gljt', '高龄津贴', born('盘阿公', '19390102'))
+  await readCard(born('盘阿公', '19390102'))
+  await page.getByLabel('钱打到哪个账号').fill('6230000000009999')
+  await page.getByRole('radio', { name: /电子送达/ }).check()
+  const choice = page.getByLabel('加扫描件或照片')
+  // If the disk fills at page 40, no page is stored and one error appears. Lowering the quota would also work, but Chromium needs half a
+  // minute to notice it.
+  await page.evaluate(() => {
+    // oxlint-disable-next-line typescript/unbound-method -- called with its store
+    const { put } = IDBObjectStore.prototype
+    let pages = 0
+    IDBObjectStore.prototype.put = function (value, key) {
+      if (typeof key === 'string' && key.startsWith('file ') && (pages += 1) === 40) throw new DOMException('', 'QuotaExceededError')
+      return put.call(this, value, key)
+    }
+  })
+  await choice.setInputFiles(paths)
+  await page.getByRole('alert').getByText('这 80 页都没有加上').waitFor()
 
-    await choice.setInputFiles(paths)
-    await page.getByText(/读完才能收件/).waitFor()
-    await press('Control+Enter')
-    await page.getByText(/^80 页，\d/).waitFor({ timeout: 300_000 })
-    await checkPage(page, 'counter-pages')
-    const receipt = await receive()
-    await taken().getByText('1 件待送出').waitFor()
-    await page.context().setOffline(false)
-    await taken().getByText('1 件待送出').waitFor({ state: 'detached', timeout: 300_000 })
-    const { id, entries } = await follow(receipt)
-    expect(entries[0]?.answers['scans']).toMatchObject(paths.toReversed().map((path) => ({ name: basename(path) })))
+  await choice.setInputFiles(paths)
+  await page.getByText(/读完才能收件/).waitFor()
+  await press('Control+Enter')
+  await page.getByText(/^80 页，\d/).waitFor({ timeout: 300_000 })
+  await checkPage(page, 'counter-pages')
+  const receipt = await receive()
+  await taken().getByText('1 件待送出').waitFor()
+  await page.context().setOffline(false)
+  await taken().getByText('1 件待送出').waitFor({ state: 'detached', timeout: 300_000 })
+  const { id, entries } = await follow(receipt)
+  expect(entries[0]?.answers['scans']).toMatchObject(paths.toReversed().map((path) => ({ name: basename(path) })))
 
-    let fetched = 0
-    page.on('request', (request) => void (request.url().includes(`${id}/files/`) && (fetched += 1)))
-    await page.goto(`${site.url}/console/cases?case=${id}`)
-    await page.getByLabel('80 页').selectOption('78')
-    await page.getByRole('button', { name: '下一页' }).click()
-    await page.getByRole('img', { name: 'scan80.jpg' }).waitFor()
-    await checkPage(page, 'counter-pages-read')
-    expect(fetched).toBeLessThanOrEqual(3)
-  },
-)
+  let fetched = 0
+  page.on('request', (request) => void (request.url().includes(`${id}/files/`) && (fetched += 1)))
+  await page.goto(`${site.url}/console/cases?case=${id}`)
+  await page.getByLabel('80 页').selectOption('78')
+  await page.getByRole('button', { name: '下一页' }).click()
+  await page.getByRole('img', { name: 'scan80.jpg' }).waitFor()
+  await checkPage(page, 'counter-pages-read')
+  expect(fetched).toBeLessThanOrEqual(3)
+})
 
-test('the keys of the ten tasks, and no field asked twice', () => {
+test('the ten tasks take the expected keystrokes and no field is filled twice', () => {
   const { aside: _aside, ...ten } = keys
   expect(ten).toEqual({
     'a senior card': 10,

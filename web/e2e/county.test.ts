@@ -1,4 +1,4 @@
-/** A county settles its own affairs: it lays down how a rule reads there, and its agencies say where they are found. */
+/** County administration: local rule overrides and agency contact details. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { type TestSite, checkBothThemes, saveScreenshot, createTestSite, toPage } from './testSite.ts'
 
@@ -8,7 +8,7 @@ beforeAll(async () => {
 }, 180_000)
 afterAll(() => site.close())
 
-test('a county lays down two theme days a month; another person agrees, and every branch reads it with its document', async () => {
+test("a county's override to two theme days a month is listed with its document after a second person approves", async () => {
   const page = await site.openAs('杨志强', '/console', { size: 'console' })
   await toPage(page, '规则')
   await page.getByLabel('找规则').fill('主题党日')
@@ -37,7 +37,7 @@ test('a county lays down two theme days a month; another person agrees, and ever
   ])
 })
 
-test('whoever grants posts finds agencies beside party organisations', async () => {
+test('the posts page finds agencies as well as party organisations', async () => {
   const page = await site.openAs('孙静', '/console/posts', { size: 'console' })
   await page.getByRole('combobox', { name: '党组织' }).fill('红河州残疾')
   await page.locator('.ant-select-item-option-active', { hasText: '红河州残疾人联合会' }).waitFor()
@@ -46,7 +46,7 @@ test('whoever grants posts finds agencies beside party organisations', async () 
   expect(await page.getByRole('button', { name: '授予岗位' }).isEnabled()).toBe(true)
 })
 
-test('the head of an agency fills in its telephone, and a member finds on the phone whom to ask', async () => {
+test('a member finds the phone number that an agency head entered', async () => {
   const head = await site.openAs('段永平', '/console', { size: 'console' })
   await toPage(head, '本机构和部门')
   await head.getByRole('row', { name: /金平县残疾人联合会/ }).click()
@@ -69,7 +69,7 @@ test('the head of an agency fills in its telephone, and a member finds on the ph
   await member.getByLabel('什么事').selectOption({ label: '残疾人事务' })
   await member.getByRole('link', { name: '打电话 0873-5221234' }).waitFor()
   await checkBothThemes(member, 'mobile-agencies')
-  // Whoever is no member, and has no account, asks as well.
+  // A resident without an account can also look up agencies.
   const resident = await site.open('/')
   await resident.getByRole('link', { name: '办事找谁？不用登录' }).click()
   await resident.getByRole('searchbox').fill('jsh')

@@ -1,8 +1,8 @@
 /**
- * What a day of use showed: a start that came too early and could not be undone, minutes that nobody could confirm, a month planned twice, a roll of
- * dozens, two branches that become one.
+ * Usability regressions: a meeting started too early, minutes that no user could confirm, two plans for one month, a long roll call, and
+ * merging two branches.
  *
- * Seen to fail as the pages were: each line of a story here says what was missing.
+ * Each test was confirmed to fail before its fix.
  */
 import { randomUUID } from 'node:crypto'
 import type { Page } from 'playwright-core'
@@ -25,7 +25,10 @@ interface Planned {
   guests?: object[]
 }
 
-/** Plans a gathering of the branch whose secretary this page belongs to. @returns its address on the phone and in the interface */
+/**
+ * Plans a gathering for the signed-in secretary's branch.
+ * @returns its API `path`, its `href` in the phone app, and the host's ID
+ */
 async function plan(page: Page, { kind = 'THEME_DAY', at = inDays(0), guests = [] }: Planned = {}) {
   const { member } = await ask<{ member: { memberId: string; organisationId: string } }>(page, 'GET', '/me')
   const id = randomUUID()
@@ -41,7 +44,7 @@ async function plan(page: Page, { kind = 'THEME_DAY', at = inDays(0), guests = [
   return { path, href: `/meetings/${member.organisationId}/${id}`, hostId: member.memberId }
 }
 
-test('a gathering is started when its time has come, and what was started by mistake is taken back', { timeout: 240_000 }, async () => {
+test('a gathering cannot be started early, and a mistaken start can be undone', { timeout: 240_000 }, async () => {
   const phone = await site.openAs('李阿普', '/')
   const later = await plan(phone, { at: inDays(40) })
   await phone.goto(`${site.url}${later.href}`)
@@ -57,7 +60,7 @@ test('a gathering is started when its time has come, and what was started by mis
   await phone.getByRole('button', { name: '还没有开始' }).click()
   await phone.getByRole('button', { name: '开始', exact: true }).waitFor()
 
-  // Planning for a month that has something already: it can be held together, and whoever lectures is asked for.
+  // If the month already has a gathering, the form offers to combine the two and asks for the lecturer.
   await phone.goto(`${site.url}/meetings/plan?kind=PARTY_LECTURE&day=${dayOf(new Date(inDays(40)))}`)
   await phone.getByText(/已有主题党日，把党课加进去？/).waitFor()
   expect(await a11yViolations(phone)).toEqual([])
@@ -71,7 +74,7 @@ test('a gathering is started when its time has come, and what was started by mis
   await phone.locator('.agenda').getByText('党课：普志华').waitFor()
   expect(new URL(phone.url()).pathname).toBe(later.href)
 
-  // The same on the console, with one button.
+  // The console offers the same with one button.
   const [, , branch = ''] = later.href.split('/')
   const day = dayOf(new Date(inDays(40)))
   const path = `/console/o/${branch}/gatherings/${branch}/new?kind=GENERAL_MEETING&day=${day}`
@@ -85,41 +88,37 @@ test('a gathering is started when its time has come, and what was started by mis
   expect(await desk.getByRole('checkbox', { name: '支部党员大会' }).isChecked()).toBe(true)
 })
 
-test(
-  'the secretary writes the minutes; another of the committee is named, finds them on 今天 and confirms',
-  { timeout: 240_000 },
-  async () => {
-    const phone = await site.openAs('李阿普', '/')
-    const { path, href, hostId } = await plan(phone)
-    const at = inDays(0)
-    await ask(phone, 'PUT', `${path}/notice`)
-    const { version } = await ask<{ version: number }>(phone, 'PUT', `${path}/start`, { at })
-    const body = { actualStart: at, actualEnd: inDays(0), hostId, agenda: [], minutes: '先修上段。', version }
-    await ask(phone, 'PUT', `${path}/record`, body)
-    await phone.goto(`${site.url}${href}`)
-    await phone.getByText(/等.*陶正学.*确认/).waitFor()
-    await saveScreenshot(phone, 'use-who-confirms')
+test('when the secretary writes the minutes, another committee member is asked on 今天 to confirm them', { timeout: 240_000 }, async () => {
+  const phone = await site.openAs('李阿普', '/')
+  const { path, href, hostId } = await plan(phone)
+  const at = inDays(0)
+  await ask(phone, 'PUT', `${path}/notice`)
+  const { version } = await ask<{ version: number }>(phone, 'PUT', `${path}/start`, { at })
+  const body = { actualStart: at, actualEnd: inDays(0), hostId, agenda: [], minutes: '先修上段。', version }
+  await ask(phone, 'PUT', `${path}/record`, body)
+  await phone.goto(`${site.url}${href}`)
+  await phone.getByText(/等.*陶正学.*确认/).waitFor()
+  await saveScreenshot(phone, 'use-who-confirms')
 
-    // 陶正学 has a seat in the committee and no post.
-    const seated = await site.open('/')
-    await seated.getByLabel('手机号').fill('19900000003')
-    await seated.getByRole('button', { name: '获取验证码' }).click()
-    await seated.getByRole('status').getByText(/\d{6}/).waitFor()
-    await seated.getByRole('button', { name: '登录', exact: true }).click()
-    const turn = seated.locator('.card', { hasText: '商量修水渠' }).filter({ hasText: '请您确认' })
-    await turn.waitFor()
-    expect(await a11yViolations(seated)).toEqual([])
-    await saveScreenshot(seated, 'use-her-turn')
-    await turn.getByRole('link').click()
-    await seated.getByRole('button', { name: '确认', exact: true }).click()
-    // Nobody was marked as there: that is no green “valid”, and it is said before the last button.
-    const sheet = seated.getByRole('dialog')
-    await sheet.getByText(/人里只记了 0 人到会/).waitFor()
-    await saveScreenshot(seated, 'use-look-before')
-  },
-)
+  // 陶正学 has a seat in the committee and no post.
+  const seated = await site.open('/')
+  await seated.getByLabel('手机号').fill('19900000003')
+  await seated.getByRole('button', { name: '获取验证码' }).click()
+  await seated.getByRole('status').getByText(/\d{6}/).waitFor()
+  await seated.getByRole('button', { name: '登录', exact: true }).click()
+  const turn = seated.locator('.card', { hasText: '商量修水渠' }).filter({ hasText: '请您确认' })
+  await turn.waitFor()
+  expect(await a11yViolations(seated)).toEqual([])
+  await saveScreenshot(seated, 'use-her-turn')
+  await turn.getByRole('link').click()
+  await seated.getByRole('button', { name: '确认', exact: true }).click()
+  // No attendance was recorded, so the dialog warns about it before the final confirmation.
+  const sheet = seated.getByRole('dialog')
+  await sheet.getByText(/人里只记了 0 人到会/).waitFor()
+  await saveScreenshot(seated, 'use-look-before')
+})
 
-test('of dozens on a roll those not called yet are shown, and a name is found by typing', { timeout: 240_000 }, async () => {
+test('a long roll call can be filtered to unmarked people and searched by name', { timeout: 240_000 }, async () => {
   const guests = Array.from({ length: 30 }, (_, n) => ({ id: randomUUID(), name: `群众代表${n + 1}`, capacity: 'OBSERVER' }))
   const phone = await site.openAs('李阿普', '/')
   const { path, href } = await plan(phone, { guests })
@@ -133,7 +132,7 @@ test('of dozens on a roll those not called yet are shown, and a name is found by
   await phone.locator('.name-present_onsite').waitFor()
   await phone.getByRole('button', { name: /^未点/ }).click()
   await expect.poll(() => names.count()).toBe(40)
-  // Verdicts are pale while a mark is on its way.
+  // Verdicts are dimmed while a mark is being sent.
   await phone.locator('.arithmetic .stale').waitFor({ state: 'detached' })
   await saveScreenshot(phone, 'use-roll')
   expect(await a11yViolations(phone)).toEqual([])
@@ -145,7 +144,7 @@ test('of dozens on a roll those not called yet are shown, and a name is found by
   expect(await a11yViolations(desk)).toEqual([])
 })
 
-test('merging at a township asks which two, and never means the township', { timeout: 240_000 }, async () => {
+test('a merge at a township asks for both organisations and never defaults to the township', { timeout: 240_000 }, async () => {
   const desk = await site.openAs('周丽萍', '/console', { size: 'console' })
   await desk.locator('.selected-head h1').waitFor()
   await toPage(desk, '调整文件')

@@ -1,6 +1,6 @@
 /**
- * Before the stories, all at once: the browser is unpacked, the pages are built, and the demo is put into a database, of which each story file gets its
- * own copy.
+ * Global setup of the end-to-end tests. In parallel, it unpacks the browser, builds the pages and seeds a demo database. Each test file
+ * gets its own copy of that database.
  */
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -17,9 +17,9 @@ import { findChromium } from './browser.ts'
 declare module 'vitest' {
   interface ProvidedContext {
     demo: {
-      /** Name of the database with the demo. */
+      /** Name of the demo template database. */
       template: string
-      /** The keys it was sealed with. */
+      /** Path of the file with its encryption keys. */
       keyFile: string
       /** Folder of the built pages. */
       dist: string
@@ -27,7 +27,7 @@ declare module 'vitest' {
   }
 }
 
-/** @returns the name of its database, and the keys it was sealed with */
+/** @returns the name of the demo database and the path of its key file */
 async function fillDemo(adminUrl: string, empty: string, folder: string): Promise<{ template: string; keyFile: string }> {
   const template = `${empty}_demo`
   await onServer(adminUrl, `create database ${template} template ${empty}`)

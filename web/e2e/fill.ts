@@ -1,8 +1,8 @@
-/** Filling in the form of a procedure on the console. */
+/** Fills in a procedure's form in the console. */
 import type { Locator } from 'playwright-core'
 import { expect } from 'vitest'
 
-/** Answers by the beginning of their question: a text is typed, `true` ticks what is called so, a list chooses what it names. */
+/** Form values, keyed by part of the field's label. A string is typed, or picked in a combobox. An array lists the options to click. */
 export type Answers = Readonly<Record<string, string | readonly string[]>>
 
 export async function fill(form: Locator, answers: Answers): Promise<void> {
@@ -21,7 +21,7 @@ export async function fill(form: Locator, answers: Answers): Promise<void> {
     if (!isChosen) continue
     const offered = form.page().locator('.ant-select-dropdown:not(.ant-select-dropdown-hidden) .ant-select-item-option')
     const select = field.locator('.ant-select').first()
-    // What is found for the letters may take the place of the list in the moment of the press.
+    // Retry, because search results may replace the options during the click.
     await expect
       .poll(
         async () => {

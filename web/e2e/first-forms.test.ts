@@ -1,7 +1,4 @@
-/**
- * The first form of each system, from its opening to its end through its people. Nobody is told by anybody but the platform: each finds it on 今天, and takes
- * the step from there.
- */
+/** Runs the main procedure of each system from start to end. Each user finds the task on 今天 and takes the step from there. */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { addDays, dayOf } from '#rules'
@@ -19,10 +16,10 @@ afterAll(() => site.close())
 
 const inDays = (n: number) => addDays(dayOf(new Date()), n)
 
-/** What waits for a day is looked at, as it is each night; a day of the whole house takes a quarter of a minute. */
+/** Runs the nightly job for case deadlines only. A full day of all jobs takes about 15 seconds. */
 const keepTime = () => runJobToEnd(site.app, 'cases.keepTime')
 
-/** So many days later; what follows from what is over has followed. */
+/** Advances the clock by `days`, and waits for deadlines and follow-up jobs to be processed. */
 async function later(days: number): Promise<void> {
   setClock(new Date(`${inDays(days)}T09:00:00+08:00`))
   await Promise.all([...desks.values()].map((page) => syncClock(page.context())))
@@ -32,7 +29,7 @@ async function later(days: number): Promise<void> {
   await expect.poll(() => transact(site.app.jobsPool, (ctx) => ctx.query(following))).toEqual([])
 }
 
-/** So many days have passed for what somebody has in hand of one kind. */
+/** Backdates one person's cases of one procedure by `days`, then processes deadlines. */
 async function passed(days: number, procedure: string, name: string): Promise<void> {
   await transact(site.app.jobsPool, async (ctx) => {
     const about = sql`select c.case_id from cases.concerned c join cases.case k on k.id = c.case_id where k.procedure = ${procedure} and c.name = ${name}`
@@ -44,14 +41,17 @@ async function passed(days: number, procedure: string, name: string): Promise<vo
 
 const looked = (page: Page, name: string) => lookedAt(page, `first-${name}`)
 
-/** Everybody keeps their desk open. */
+/** Returns the user's console page, which is reused across tests. */
 async function deskOf(who: string): Promise<Page> {
   const page = desks.get(who) ?? (await site.openAs(who, '/console', { size: 'console' }))
   desks.set(who, page)
   return page
 }
 
-/** Somebody finds it on 今天, where several of a kind stand as one line, opens it and takes a step. @param kind what it is called there */
+/**
+ * Opens a user's task from 今天 and takes a step. Tasks of one kind may be grouped into one row.
+ * @param kind the task's label on 今天
+ */
 async function act(who: string, kind: string | RegExp, what: string, step: string, answers?: Answers): Promise<Page> {
   const page = await deskOf(who)
   await page.goto(`${site.url}/console`)
@@ -73,7 +73,10 @@ async function act(who: string, kind: string | RegExp, what: string, step: strin
   return page
 }
 
-/** The same on a phone, for a step that asks nothing. @param name of the pictures */
+/**
+ * Like `act`, but on a phone and for a step without a form.
+ * @param name prefix of the screenshots
+ */
 async function actOnPhone(who: string, what: string, step: string, name: string): Promise<Page> {
   const phone = await site.openAs(who, '/')
   const card = phone.getByRole('article').filter({ hasText: what })
@@ -87,7 +90,7 @@ async function actOnPhone(who: string, what: string, step: string, name: string)
   return phone
 }
 
-/** Somebody writes one down on the page of its work area. */
+/** Submits a new case from the page of its work area. */
 async function begin(who: string, path: string, answers: Answers): Promise<Page> {
   const page = await deskOf(who)
   await page.goto(`${site.url}/console${path}`)
@@ -96,20 +99,20 @@ async function begin(who: string, path: string, answers: Answers): Promise<Page>
   await form.waitFor()
   await fill(form, answers)
   await form.locator('button[type=submit]').click()
-  // What is somebody's own comes to them and not to their organisation.
+  // A personal case belongs to the user and does not appear in the organisation's list.
   await page.locator('.beside-record .time-line').or(page.getByText('已提交')).first().waitFor()
   return page
 }
 
-/** What can be read on somebody's phone. */
+/** Opens a published item from the phone's news list. */
 async function readOn(phone: Page, title: string): Promise<void> {
   await phone.goto(`${site.url}/news`)
   await phone.getByRole('link', { name: new RegExp(title) }).click()
   await phone.getByRole('heading', { name: title }).waitFor()
 }
 
-// Was: the demo's accounts are made after its cases, and 白云芬 was to review what she had written.
-test('nobody of the demo is asked to judge or take over what they wrote themselves', async () => {
+// Regression: demo accounts are created after demo cases, so 白云芬 was asked to review her own article.
+test('no demo user is asked to review or take over their own case', async () => {
   const asked = await transact(site.app.jobsPool, (ctx) =>
     ctx.query(sql`
       select a.name, k.procedure, a.id = any(t.hands) as apart from cases.turn t join cases.case k on k.county = t.county and k.id = t.case_id
@@ -123,7 +126,7 @@ test('nobody of the demo is asked to judge or take over what they wrote themselv
   ])
 })
 
-test('the demo has cases of every row in three counties at least', async () => {
+test('the demo has cases of each listed procedure in at least three counties', async () => {
   const found = await transact(site.app.jobsPool, (ctx) =>
     ctx.query(sql<{ procedure: string; counties: number }>`
       select procedure, count(distinct county) filter (where county not like '%00')::int as counties from cases.case group by 1`),
@@ -135,7 +138,7 @@ test('the demo has cases of every row in three counties at least', async () => {
   expect(counties.has('talent-objection'), 'it goes to the province, whoever it is about').toBe(true)
 })
 
-test("资讯: written, read by three others, on everybody's phone, recalled", { timeout: 240_000 }, async () => {
+test('资讯: an article is written, reviewed by three others, published and recalled', { timeout: 240_000 }, async () => {
   const title = '草果收购价每公斤涨了两元'
   const writer = await begin('白云芬', '/making?kind=article&new=yes', {
     标题: title,
@@ -151,7 +154,7 @@ test("资讯: written, read by three others, on everybody's phone, recalled", { 
   const phone = await site.open('/')
   await readOn(phone, title)
   await looked(phone, 'news')
-  // Was: no way to see one column only. Keys choose it, and “back” from what was read finds it again.
+  // The column filter works by keyboard and is restored when the user goes back from an article.
   await phone.goto(`${site.url}/news`)
   await phone.getByRole('radio', { name: '资讯', exact: true }).press('Space')
   await phone.getByRole('checkbox', { name: '便民提示' }).press('Space')
@@ -175,7 +178,7 @@ test("资讯: written, read by three others, on everybody's phone, recalled", { 
   expect(await phone.getByRole('heading', { name: title }).count()).toBe(0)
 })
 
-test('党务村务财务公开: told by the village, asked about by a resident, answered for all to read', { timeout: 240_000 }, async () => {
+test("党务村务财务公开: the village publishes a disclosure and publicly answers a resident's question", { timeout: 240_000 }, async () => {
   const title = '水管修好了，花了多少'
   await begin('白云芬', '/governing?kind=disclosure&new=yes', {
     公开什么: title,
@@ -193,7 +196,7 @@ test('党务村务财务公开: told by the village, asked about by a resident, 
   await looked(phone, 'question')
   await phone.locator('.foot button').click()
   await phone.getByText('现在由隔界村党支部办理').waitFor()
-  // On her phone, letter by letter: once the page went on after the first.
+  // Type one character at a time. The phone form must not advance after the first character.
   const village = await site.openAs('白云芬', '/')
   await village.getByRole('article').filter({ hasText: '对公开事项提问' }).getByRole('link').click()
   await village.getByRole('link', { name: '答复', exact: true }).click()
@@ -209,7 +212,7 @@ test('党务村务财务公开: told by the village, asked about by a resident, 
   expect(await phone.getByText('李阿香').count(), 'who asked').toBe(0)
 })
 
-test('指挥调度: reported, judged by the county, somebody goes, it is over, and looked back on', { timeout: 240_000 }, async () => {
+test('指挥调度: an emergency is reported, graded by the county, handled on site, closed and reviewed', { timeout: 240_000 }, async () => {
   const what = '进村的路边塌方，压住一辆三轮车'
   const desk = await begin('罗小琴', '/governing?kind=event&new=yes', {
     发生了什么: what,
@@ -238,7 +241,7 @@ test('指挥调度: reported, judged by the county, somebody goes, it is over, a
   await over.locator('.beside-record').getByText('已复盘').first().waitFor()
 })
 
-test('向下级要材料: agreed to by another, and stopped once somebody below says why', { timeout: 240_000 }, async () => {
+test('向下级要材料: an information request is approved, then stopped after a branch objects', { timeout: 240_000 }, async () => {
   const rest = '每个支部报一张展板照片'
   const desk = await begin('杨志强', '/figures?kind=info-request&new=yes', {
     除了这些: rest,
@@ -272,7 +275,7 @@ test('向下级要材料: agreed to by another, and stopped once somebody below 
   expect(await phone.getByText(rest).count(), 'still asked for').toBe(0)
 })
 
-test('培训: a class is announced, a branch enrols, and whoever was there has the hours in the ledger', { timeout: 240_000 }, async () => {
+test("培训: a class is announced, a branch enrols members, and an attendee's hours are recorded", { timeout: 240_000 }, async () => {
   const [need, subject] = ['老人不会用手机，我们也讲不清', '怎么用手机帮老人办事']
   await begin('白云芬', '/making?kind=training-need&new=yes', { 需要学什么: need, 大概多少人要学: '6' })
   const desk = await begin('周丽萍', '/making?kind=training-class&new=yes', {
@@ -319,7 +322,7 @@ test('培训: a class is announced, a branch enrols, and whoever was there has t
   await holder.locator('.beside-record').getByText('培训证明', { exact: true }).waitFor()
 })
 
-test('预约参观: asked for on a phone, and the hall finds a guide', { timeout: 240_000 }, async () => {
+test('预约参观: a resident books a visit on a phone and the hall assigns a guide', { timeout: 240_000 }, async () => {
   const visitor = await site.open('/halls')
   await visitor.getByRole('link', { name: /省党建展示体验中心/ }).click()
   await visitor.getByRole('link', { name: /马背上的文件袋/ }).waitFor()
@@ -366,38 +369,34 @@ test('预约参观: asked for on a phone, and the hall finds a guide', { timeout
   await phone.getByRole('heading', { name: '已参观，可以留言' }).waitFor()
 })
 
-test(
-  '制播: a film from its topic to the phones, read by three others, its rights checked by one who did not make it',
-  { timeout: 240_000 },
-  async () => {
-    const title = '火塘边的党小组会'
-    const maker = await begin('白云芬', '/making?kind=film&new=yes', {
-      片名是什么: title,
-      是哪一类: ['案例'],
-      说什么语言: ['汉语'],
-      讲什么: '一次小组会从头到尾，给不常开会的党小组看。',
-    })
-    await looked(maker, 'film')
-    await act('李阿普', '党员教育片：选题待审批', title, '同意选题', { 哪天前交片: inDays(20) })
-    await act('白云芬', '党员教育片：采编中', title, '交片', { 片长几分钟: '12', 片子在哪里: '介质 GJ-01', 给谁看: ['所有人'] })
-    const passes = { 这一审通过吗: ['通过：导向、事实、保密、隐私、文字都没有问题'] }
-    await act('李阿普', '党员教育片：待初审', title, '初审初校', passes)
-    await act('周丽萍', '党员教育片：待复审', title, '复审复校', passes)
-    await act('杨志强', '党员教育片：待终审', title, '终审终校', passes)
-    await act('李阿普', '党员教育片：待核授权', title, '核对授权并发布', {
-      版权是谁的: '隔界村党支部',
-      授权书编号: '自有',
-      授权到哪天: inDays(300),
-      都同意使用吗: ['是'],
-    })
-    const phone = await site.open('/')
-    await readOn(phone, title)
-    expect(await phone.getByText('自有').count(), 'the licence is for those who made it').toBe(0)
-    await looked(phone, 'film-on-a-phone')
-  },
-)
+test('制播: a film is published after three reviews and an independent rights check', { timeout: 240_000 }, async () => {
+  const title = '火塘边的党小组会'
+  const maker = await begin('白云芬', '/making?kind=film&new=yes', {
+    片名是什么: title,
+    是哪一类: ['案例'],
+    说什么语言: ['汉语'],
+    讲什么: '一次小组会从头到尾，给不常开会的党小组看。',
+  })
+  await looked(maker, 'film')
+  await act('李阿普', '党员教育片：选题待审批', title, '同意选题', { 哪天前交片: inDays(20) })
+  await act('白云芬', '党员教育片：采编中', title, '交片', { 片长几分钟: '12', 片子在哪里: '介质 GJ-01', 给谁看: ['所有人'] })
+  const passes = { 这一审通过吗: ['通过：导向、事实、保密、隐私、文字都没有问题'] }
+  await act('李阿普', '党员教育片：待初审', title, '初审初校', passes)
+  await act('周丽萍', '党员教育片：待复审', title, '复审复校', passes)
+  await act('杨志强', '党员教育片：待终审', title, '终审终校', passes)
+  await act('李阿普', '党员教育片：待核授权', title, '核对授权并发布', {
+    版权是谁的: '隔界村党支部',
+    授权书编号: '自有',
+    授权到哪天: inDays(300),
+    都同意使用吗: ['是'],
+  })
+  const phone = await site.open('/')
+  await readOn(phone, title)
+  expect(await phone.getByText('自有').count(), 'the licence is for those who made it').toBe(0)
+  await looked(phone, 'film-on-a-phone')
+})
 
-test('数字不对: the township doubts a figure of a village, whose recorder puts the record right', { timeout: 240_000 }, async () => {
+test("数字不对: the township disputes a village's figure and the recorder corrects the record", { timeout: 240_000 }, async () => {
   const figure = '去年第四季度党员大会，写着0场'
   const desk = await begin('周丽萍', '/figures?kind=figure&new=yes', {
     哪个单位的数字: '隔界村党支部',
@@ -414,44 +413,40 @@ test('数字不对: the township doubts a figure of a village, whose recorder pu
   await looked(phone, 'figure-on-a-phone')
 })
 
-test(
-  '值班: a shift is handed over to the next, and one that somebody cannot take becomes theirs in the roster',
-  { timeout: 240_000 },
-  async () => {
-    const left = '明早八点再看一次水位'
-    const desk = await begin('罗小琴', '/governing?kind=handover&new=yes', { 值班时有什么事: '金水河涨了三十厘米', 哪些还没办完: left })
-    await looked(desk, 'handover')
-    const phone = await actOnPhone('李建明', left, '接班', 'handover')
-    await phone.goto(`${site.url}/desk`)
-    await phone.getByRole('link', { name: '指挥调度', exact: true }).waitFor()
-    await phone.getByRole('link', { name: '值班表' }).click()
-    await phone.getByText(/夜班 · 李建明/).waitFor()
-    await desk.keyboard.press('Control+k')
-    await desk.getByRole('dialog').getByRole('combobox').fill('值班')
-    await desk.getByRole('option', { name: /^交接班/ }).waitFor()
-    await desk.getByRole('option', { name: /^值班表/ }).click()
-    await desk.getByRole('row').filter({ hasText: '李建明' }).waitFor()
-    const wish = '我替你值周日'
-    const shift = await transact(site.app.jobsPool, (ctx) =>
-      ctx.get(sql<{ name: string; day: string }>`
+test('值班: a shift is handed over, and a colleague takes a shift through a swap', { timeout: 240_000 }, async () => {
+  const left = '明早八点再看一次水位'
+  const desk = await begin('罗小琴', '/governing?kind=handover&new=yes', { 值班时有什么事: '金水河涨了三十厘米', 哪些还没办完: left })
+  await looked(desk, 'handover')
+  const phone = await actOnPhone('李建明', left, '接班', 'handover')
+  await phone.goto(`${site.url}/desk`)
+  await phone.getByRole('link', { name: '指挥调度', exact: true }).waitFor()
+  await phone.getByRole('link', { name: '值班表' }).click()
+  await phone.getByText(/夜班 · 李建明/).waitFor()
+  await desk.keyboard.press('Control+k')
+  await desk.getByRole('dialog').getByRole('combobox').fill('值班')
+  await desk.getByRole('option', { name: /^交接班/ }).waitFor()
+  await desk.getByRole('option', { name: /^值班表/ }).click()
+  await desk.getByRole('row').filter({ hasText: '李建明' }).waitFor()
+  const wish = '我替你值周日'
+  const shift = await transact(site.app.jobsPool, (ctx) =>
+    ctx.get(sql<{ name: string; day: string }>`
         select name, until_on - 1 as day from registers.entry where register = 'shifts' and answers ->> 'who' = '罗小琴' order by until_on desc limit 1`),
-    )
-    await begin('罗小琴', '/governing?kind=shift-swap&new=yes', { 哪个班值不了: shift.name, 是哪天的班: shift.day, 想请谁替: wish })
-    await act('赵国华', '换班：待负责人同意', wish, '同意换')
-    const taken = await act('李建明', '等人替班', wish, '我来值')
-    await expect.poll(() => taken.locator('.beside-record').getByText('已换班').count()).toBeGreaterThan(0)
-    // The hand-over of the demo has waited since before the class, a day ago.
-    await taken.goto(`${site.url}/console`)
-    await taken
-      .getByRole('listitem')
-      .filter({ hasText: '巡边队' })
-      .getByText(/已超(期|时)/)
-      .waitFor()
-    await looked(taken, 'overdue')
-  },
-)
+  )
+  await begin('罗小琴', '/governing?kind=shift-swap&new=yes', { 哪个班值不了: shift.name, 是哪天的班: shift.day, 想请谁替: wish })
+  await act('赵国华', '换班：待负责人同意', wish, '同意换')
+  const taken = await act('李建明', '等人替班', wish, '我来值')
+  await expect.poll(() => taken.locator('.beside-record').getByText('已换班').count()).toBeGreaterThan(0)
+  // The demo's handover is overdue, because the training test advanced the clock by a day.
+  await taken.goto(`${site.url}/console`)
+  await taken
+    .getByRole('listitem')
+    .filter({ hasText: '巡边队' })
+    .getByText(/已超(期|时)/)
+    .waitFor()
+  await looked(taken, 'overdue')
+})
 
-test('人才: applied for on a phone, recommended, checked, chosen, shown to everybody, and awarded', { timeout: 300_000 }, async () => {
+test('人才: an application from a phone is recommended, checked, selected, announced and awarded', { timeout: 300_000 }, async () => {
   const line = '李阿香，金水河村康复员'
   const phone = await site.openAs('李阿香', '/services/talent/apply')
   const next = () => phone.locator('.foot button').click()

@@ -1,10 +1,10 @@
 /**
- * The member far from home. He registers on his phone and is issued a pass by his town; Kunming takes him in by reading it and assigns him to a
- * branch. At that branch's theme day there is no signal: his phone shows the pass, a phone at the door checks it and lets him in. Back in
- * range the record is written and confirmed, and his year, his home branch's page and the host's say the same of it; nobody typed it twice.
+ * A floating member registers on his phone, and his home town issues a pass. Kunming scans the pass and assigns him to a branch. At that
+ * branch's theme day, a phone at the door checks the pass offline. After the record is confirmed, the member, the home branch and the host
+ * see the same participation, which was entered only once.
  *
- * Six people on six devices: the member's phone, home (the village's secretary, the town's committee) and host (Kunming's committee, the
- * branch's secretary at the door, its recorder). The code is read from pictures of the screen by jsqr and by zxing-wasm.
+ * Six users take part, each on their own device: the member, the home side (village secretary, town committee) and the host side (Kunming
+ * committee, branch secretary at the door, recorder). Both jsqr and zxing-wasm decode the QR code from screenshots.
  */
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
@@ -33,7 +33,7 @@ let folder: string
 beforeAll(async () => {
   site = await createTestSite({ offline: true })
   folder = await mkdtemp(join(tmpdir(), 'yigongli-pass-'))
-  // From the package, never from elsewhere.
+  // Load the WASM file from the installed package, not from the network.
   const wasm = createRequire(import.meta.url).resolve('zxing-wasm/reader/zxing_reader.wasm')
   await prepareZXingModule({ overrides: { wasmBinary: (await readFile(wasm)).buffer }, fireImmediately: true })
 })
@@ -49,7 +49,7 @@ async function go(page: Page, path: string): Promise<void> {
 }
 const tooWide = (page: Page) => page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth)
 
-/** A page is read by everybody and fits: nothing in the way, nothing wider than the screen, and a picture of it kept. */
+/** Checks accessibility and horizontal overflow, and saves a screenshot. */
 async function looked(page: Page, name: string): Promise<void> {
   await settled(page)
   expect(await a11yViolations(page), name).toEqual([])
@@ -57,7 +57,7 @@ async function looked(page: Page, name: string): Promise<void> {
   await saveScreenshot(page, name)
 }
 
-/** What stands in the picture of a screen, read by two readers that know nothing of each other. */
+/** Decodes the QR code in a screenshot with two independent libraries and checks that they agree. */
 async function readBoth(picture: Buffer): Promise<string> {
   const { data, info } = await sharp(picture).ensureAlpha().raw().toBuffer({ resolveWithObject: true })
   const pixels = new Uint8ClampedArray(data)
@@ -74,213 +74,219 @@ const shownCode = async (page: Page): Promise<Buffer> => {
   return code.screenshot()
 }
 
-test('from the registration to the year, with the host out of range', { timeout: 360_000 }, async () => {
-  const [member, secretary, committee] = [
-    await site.openAs(who.member, '/'),
-    await site.openAs(who.secretary, '/console', { size: 'console' }),
-    await site.openAs(who.town, '/console', { size: 'console' }),
-  ]
-  const [host, door, recorder] = [
-    await site.openAs(who.kunming, '/console', { size: 'console' }),
-    await site.openAs(who.atTheDoor, '/'),
-    await site.openAs(who.recorder, '/'),
-  ]
+test(
+  'a floating member gets a pass, is admitted offline at the host, and is credited in the yearly ledger',
+  { timeout: 360_000 },
+  async () => {
+    const [member, secretary, committee] = [
+      await site.openAs(who.member, '/'),
+      await site.openAs(who.secretary, '/console', { size: 'console' }),
+      await site.openAs(who.town, '/console', { size: 'console' }),
+    ]
+    const [host, door, recorder] = [
+      await site.openAs(who.kunming, '/console', { size: 'console' }),
+      await site.openAs(who.atTheDoor, '/'),
+      await site.openAs(who.recorder, '/'),
+    ]
 
-  // He registers on his phone; what is advised is said before anything is sent.
-  await go(member, '/floating')
-  await member.getByLabel('县、乡镇或社区').fill('西山')
-  await member
-    .getByRole('list', { name: '找到的地方' })
-    .getByRole('button', { name: /^西山区/ })
-    .click()
-  await member.getByLabel('单位或学校（可以不写）').fill('滇池建筑公司')
-  await member.getByText('发给流动党员活动证', { exact: true }).waitFor()
-  await looked(member, 'floating-register')
-  await member.getByRole('button', { name: '登记外出' }).click()
-  await member.getByText('已登记外出').first().waitFor()
-  await looked(member, 'floating-registered')
+    // The member registers on his phone. The recommended document is shown before he submits.
+    await go(member, '/floating')
+    await member.getByLabel('县、乡镇或社区').fill('西山')
+    await member
+      .getByRole('list', { name: '找到的地方' })
+      .getByRole('button', { name: /^西山区/ })
+      .click()
+    await member.getByLabel('单位或学校（可以不写）').fill('滇池建筑公司')
+    await member.getByText('发给流动党员活动证', { exact: true }).waitFor()
+    await looked(member, 'floating-register')
+    await member.getByRole('button', { name: '登记外出' }).click()
+    await member.getByText('已登记外出').first().waitFor()
+    await looked(member, 'floating-registered')
 
-  // The village sees it, the town issues the pass.
-  await go(secretary, `/console/o/${home}/floating`)
-  await secretary.getByText(who.member).first().click()
-  await secretary.getByText('滇池建筑公司').first().waitFor()
-  await looked(secretary, 'console-floating-registration')
-  // Was: a notice without a button for the one, and nothing at all for the other, who alone can issue it.
-  const pocket = await site.openAs(who.secretary, '/')
-  await pocket.getByRole('heading', { name: /龙正华.*还没有支部联系人/ }).waitFor()
-  await looked(pocket, 'home-turn-away')
-  await pocket.getByRole('link', { name: '定联系人' }).click()
-  await pocket.getByRole('button', { name: '定联系人' }).first().waitFor()
-  await looked(pocket, 'floating-turns')
-  await pocket.getByRole('button', { name: '定联系人' }).first().click()
-  await pocket.getByLabel('支部联系人', { exact: true }).selectOption({ index: 1 })
-  await pocket.getByRole('button', { name: '定为联系人' }).click()
-  await pocket.getByText(/龙正华.*还没有支部联系人/).waitFor({ state: 'detached' })
-  await go(committee, '/console')
-  const waiting = committee.getByRole('listitem').filter({ hasText: /给.*龙正华.*发流动党员活动证/ })
-  await waiting.waitFor()
-  await looked(committee, 'console-first-waiting')
-  await waiting.getByRole('link', { name: '发证' }).click()
-  await committee.getByRole('button', { name: '发证', exact: true }).click()
-  await committee.getByRole('button', { name: /^确认发证/ }).click()
-  await committee.getByText('证号').waitFor()
-  await looked(committee, 'console-floating-issued')
+    // The village sees the registration, and the town issues the pass.
+    await go(secretary, `/console/o/${home}/floating`)
+    await secretary.getByText(who.member).first().click()
+    await secretary.getByText('滇池建筑公司').first().waitFor()
+    await looked(secretary, 'console-floating-registration')
+    // Both get a task with a button: the secretary names a contact, and only the committee can issue the pass.
+    const pocket = await site.openAs(who.secretary, '/')
+    await pocket.getByRole('heading', { name: /龙正华.*还没有支部联系人/ }).waitFor()
+    await looked(pocket, 'home-turn-away')
+    await pocket.getByRole('link', { name: '定联系人' }).click()
+    await pocket.getByRole('button', { name: '定联系人' }).first().waitFor()
+    await looked(pocket, 'floating-turns')
+    await pocket.getByRole('button', { name: '定联系人' }).first().click()
+    await pocket.getByLabel('支部联系人', { exact: true }).selectOption({ index: 1 })
+    await pocket.getByRole('button', { name: '定为联系人' }).click()
+    await pocket.getByText(/龙正华.*还没有支部联系人/).waitFor({ state: 'detached' })
+    await go(committee, '/console')
+    const waiting = committee.getByRole('listitem').filter({ hasText: /给.*龙正华.*发流动党员活动证/ })
+    await waiting.waitFor()
+    await looked(committee, 'console-first-waiting')
+    await waiting.getByRole('link', { name: '发证' }).click()
+    await committee.getByRole('button', { name: '发证', exact: true }).click()
+    await committee.getByRole('button', { name: /^确认发证/ }).click()
+    await committee.getByText('证号').waitFor()
+    await looked(committee, 'console-floating-issued')
 
-  // It goes into his phone. What the code holds is a masked name and the branch, and nothing else about him.
-  await go(member, '/pass')
-  await member.getByRole('button', { name: '装进这部手机' }).click()
-  const early = await shownCode(member)
-  const madeAt = Date.now()
-  await looked(member, 'pass')
-  const text = await readBoth(early)
-  await writeFile(join(folder, 'early.png'), early)
-  const { name } = contentOf(passIn(text))
-  expect(name).toBe('龙*华')
-  const bytes = Buffer.from(fromBase45(text.slice('YGL2:'.length))).toString('utf8')
-  for (const canary of [who.member, '19900000027', '滇池建筑公司', '530112']) expect(bytes).not.toContain(canary)
+    // The member installs the pass. The only personal data in its code are a masked name and the branch.
+    await go(member, '/pass')
+    await member.getByRole('button', { name: '装进这部手机' }).click()
+    const early = await shownCode(member)
+    const madeAt = Date.now()
+    await looked(member, 'pass')
+    const text = await readBoth(early)
+    await writeFile(join(folder, 'early.png'), early)
+    const { name } = contentOf(passIn(text))
+    expect(name).toBe('龙*华')
+    const bytes = Buffer.from(fromBase45(text.slice('YGL2:'.length))).toString('utf8')
+    for (const canary of [who.member, '19900000027', '滇池建筑公司', '530112']) expect(bytes).not.toContain(canary)
 
-  // Kunming reads it at the counter, and assigns him to a branch.
-  await go(host, `/console/o/${kunming}/floating/arrive`)
-  await host.getByLabel('活动证的二维码或证号').fill(await readBoth(await shownCode(member)))
-  await host.getByRole('button', { name: '办理报到' }).click()
-  await host.getByRole('button', { name: '编入支部' }).click()
-  await host.getByRole('combobox', { name: /编入哪个支部/ }).fill('昭通驻昆')
-  await host.locator('.ant-select-item-option-active', { hasText: '昭通驻昆流动党员党支部' }).waitFor()
-  await host.keyboard.press('Enter')
-  await host.getByRole('button', { name: /^确认编入支部/ }).click()
-  await host
-    .getByRole('status')
-    .getByText(/编入支部已办理/)
-    .waitFor()
-  await host.locator('.ant-btn-loading').waitFor({ state: 'detached' })
-  await looked(host, 'console-floating-assigned')
+    // Kunming scans the pass at the counter and assigns him to a branch.
+    await go(host, `/console/o/${kunming}/floating/arrive`)
+    await host.getByLabel('活动证的二维码或证号').fill(await readBoth(await shownCode(member)))
+    await host.getByRole('button', { name: '办理报到' }).click()
+    await host.getByRole('button', { name: '编入支部' }).click()
+    await host.getByRole('combobox', { name: /编入哪个支部/ }).fill('昭通驻昆')
+    await host.locator('.ant-select-item-option-active', { hasText: '昭通驻昆流动党员党支部' }).waitFor()
+    await host.keyboard.press('Enter')
+    await host.getByRole('button', { name: /^确认编入支部/ }).click()
+    await host
+      .getByRole('status')
+      .getByText(/编入支部已办理/)
+      .waitFor()
+    await host.locator('.ant-btn-loading').waitFor({ state: 'detached' })
+    await looked(host, 'console-floating-assigned')
 
-  // The branch plans a theme day; it stands in his month beside what his village plans.
-  const start = new Date(Date.now() - 20 * 60_000).toISOString()
-  const at = `/organisations/${branch}/gatherings/${gatheringId}`
-  await ask(door, 'PUT', at, {
-    title: '工地主题党日',
-    segments: [{ id: crypto.randomUUID(), kind: 'THEME_DAY' }],
-    mode: 'ONSITE',
-    place: '马街工地活动室',
-    plannedStart: start,
-  })
-  await ask(door, 'PUT', `${at}/notice`)
-  await go(member, '/floating/month')
-  await member.getByText('工地主题党日').first().waitFor()
-  await looked(member, 'floating-month')
-  await ask(door, 'PUT', `${at}/start`, { at: start })
+    // The host branch plans a theme day. It appears in his calendar beside his home branch's gatherings.
+    const start = new Date(Date.now() - 20 * 60_000).toISOString()
+    const at = `/organisations/${branch}/gatherings/${gatheringId}`
+    await ask(door, 'PUT', at, {
+      title: '工地主题党日',
+      segments: [{ id: crypto.randomUUID(), kind: 'THEME_DAY' }],
+      mode: 'ONSITE',
+      place: '马街工地活动室',
+      plannedStart: start,
+    })
+    await ask(door, 'PUT', `${at}/notice`)
+    await go(member, '/floating/month')
+    await member.getByText('工地主题党日').first().waitFor()
+    await looked(member, 'floating-month')
+    await ask(door, 'PUT', `${at}/start`, { at: start })
 
-  // Both phones have what they need, and leave the range.
-  await go(door, `/meetings/${branch}/${gatheringId}`)
-  await expect.poll(async () => (await inStore(door, 'shelf')).some(({ key }) => key.includes(gatheringId)), { timeout: 60_000 }).toBe(true)
-  await go(door, `/meetings/${branch}/${gatheringId}/door`)
-  await door.getByRole('button', { name: '扫码', exact: true }).waitFor()
-  for (const page of [door, member]) {
-    await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined))
-    await page.context().setOffline(true)
-  }
-  await go(member, '/pass')
-  await go(door, `/meetings/${branch}/${gatheringId}/door`)
+    // Both phones cache their data and go offline.
+    await go(door, `/meetings/${branch}/${gatheringId}`)
+    await expect
+      .poll(async () => (await inStore(door, 'shelf')).some(({ key }) => key.includes(gatheringId)), { timeout: 60_000 })
+      .toBe(true)
+    await go(door, `/meetings/${branch}/${gatheringId}/door`)
+    await door.getByRole('button', { name: '扫码', exact: true }).waitFor()
+    for (const page of [door, member]) {
+      await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined))
+      await page.context().setOffline(true)
+    }
+    await go(member, '/pass')
+    await go(door, `/meetings/${branch}/${gatheringId}/door`)
 
-  // A picture taken before is refused with its own words; what his phone shows now is not.
-  const picture = door.locator('input[type=file]')
-  // Proofs count whole seconds.
-  await expect.poll(() => Date.now() - madeAt > (proofSeconds + 2) * 1000, { timeout: 60_000 }).toBe(true)
-  await picture.setInputFiles(join(folder, 'early.png'))
-  await door
-    .getByText(/截图|过时|旧/)
-    .first()
-    .waitFor()
-  await looked(door, 'door-screenshot')
-  await door.getByRole('button', { name: '不放行' }).click()
-  await writeFile(join(folder, 'now.png'), await shownCode(member))
-  await picture.setInputFiles(join(folder, 'now.png'))
-  await door.getByText('龙*华').first().waitFor()
-  await looked(door, 'door-valid')
-  await door.getByRole('button', { name: '放行并记为参加' }).click()
-  await door.getByText('已存在本机，待发送').first().waitFor()
-  await looked(door, 'door-waiting')
-  // What the phone at the door has kept of it, as it lies in its stores: nothing but sealed bytes.
-  const kept = await inStore(door, 'outbox')
-  expect(kept).toHaveLength(2)
-  const lying = [
-    ...kept.map(({ text: value }) => value),
-    await door.evaluate(() => [localStorage, sessionStorage].flatMap((store) => Object.values(store as object)).join(' ')),
-  ].join(' ')
-  for (const canary of [who.member, '龙*华', '19900000027', '滇池建筑公司', 'YGL2:']) expect(lying).not.toContain(canary)
+    // An old screenshot is rejected with a specific message. The live code is accepted.
+    const picture = door.locator('input[type=file]')
+    // Holder proofs have a resolution of one second.
+    await expect.poll(() => Date.now() - madeAt > (proofSeconds + 2) * 1000, { timeout: 60_000 }).toBe(true)
+    await picture.setInputFiles(join(folder, 'early.png'))
+    await door
+      .getByText(/截图|过时|旧/)
+      .first()
+      .waitFor()
+    await looked(door, 'door-screenshot')
+    await door.getByRole('button', { name: '不放行' }).click()
+    await writeFile(join(folder, 'now.png'), await shownCode(member))
+    await picture.setInputFiles(join(folder, 'now.png'))
+    await door.getByText('龙*华').first().waitFor()
+    await looked(door, 'door-valid')
+    await door.getByRole('button', { name: '放行并记为参加' }).click()
+    await door.getByText('已存在本机，待发送').first().waitFor()
+    await looked(door, 'door-waiting')
+    // The door phone's storage contains only encrypted data about him.
+    const kept = await inStore(door, 'outbox')
+    expect(kept).toHaveLength(2)
+    const lying = [
+      ...kept.map(({ text: value }) => value),
+      await door.evaluate(() => [localStorage, sessionStorage].flatMap((store) => Object.values(store as object)).join(' ')),
+    ].join(' ')
+    for (const canary of [who.member, '龙*华', '19900000027', '滇池建筑公司', 'YGL2:']) expect(lying).not.toContain(canary)
 
-  // Back in range: it arrives by itself, the record is written by one and confirmed by another.
-  for (const page of [door, member]) {
-    await page.context().setOffline(false)
-    await page.evaluate(() => void window.dispatchEvent(new Event('online')))
-  }
-  interface Whole {
-    version: number
-    roster: { name: string; state: string; capacity: string; hasVote: boolean; memberId: string }[]
-  }
-  const whole = () => ask<Whole>(recorder, 'GET', at)
-  const row = async () => (await whole()).roster.find((each) => each.name === who.member)
-  await expect.poll(async () => (await row())?.state).toBe('PRESENT_ONSITE')
-  expect(await row()).toMatchObject({ capacity: 'FLOW_IN', hasVote: false })
-  const { version, roster } = await whole()
-  const chair = roster.find(({ capacity }) => capacity === 'MEMBER')?.memberId
-  const record = await ask<Whole>(recorder, 'PUT', `${at}/record`, {
-    actualStart: start,
-    actualEnd: new Date().toISOString(),
-    hostId: chair,
-    agenda: [],
-    minutes: '学习安全生产，看望工友。',
-    version,
-  })
-  await ask(door, 'PUT', `${at}/confirmation`, { version: record.version })
+    // Once online, the check syncs automatically. The recorder writes the record and the secretary confirms it.
+    for (const page of [door, member]) {
+      await page.context().setOffline(false)
+      await page.evaluate(() => void window.dispatchEvent(new Event('online')))
+    }
+    interface Whole {
+      version: number
+      roster: { name: string; state: string; capacity: string; hasVote: boolean; memberId: string }[]
+    }
+    const whole = () => ask<Whole>(recorder, 'GET', at)
+    const row = async () => (await whole()).roster.find((each) => each.name === who.member)
+    await expect.poll(async () => (await row())?.state).toBe('PRESENT_ONSITE')
+    expect(await row()).toMatchObject({ capacity: 'FLOW_IN', hasVote: false })
+    const { version, roster } = await whole()
+    const chair = roster.find(({ capacity }) => capacity === 'MEMBER')?.memberId
+    const record = await ask<Whole>(recorder, 'PUT', `${at}/record`, {
+      actualStart: start,
+      actualEnd: new Date().toISOString(),
+      hostId: chair,
+      agenda: [],
+      minutes: '学习安全生产，看望工友。',
+      version,
+    })
+    await ask(door, 'PUT', `${at}/confirmation`, { version: record.version })
 
-  // One record for three readers.
-  interface Ledger {
-    participations: { id: string; title: string; attendance: string; gatheringId: string }[]
-    credits: { kind: string; period: string; credit: string }[]
-  }
-  const mine = () => ask<Ledger>(member, 'GET', `/me/floating-years/${year}`)
-  await expect.poll(async () => (await mine()).participations.length).toBe(1)
-  const ledger = await mine()
-  expect(ledger.participations[0]).toMatchObject({ title: '工地主题党日', attendance: 'PRESENT', gatheringId })
-  const month = dayOf(new Date()).slice(0, 7)
-  expect(ledger.credits.find(({ kind, period }) => kind === 'THEME_DAY' && period === month)).toMatchObject({ credit: 'MET_AT_HOST' })
-  const { registration } = await ask<{ registration: { id: string; state: string } }>(member, 'GET', '/me/floating')
-  expect(registration.state).toBe('PARTICIPATING')
-  const yearAt = (organisationId: string) => `/organisations/${organisationId}/floating/${registration.id}/years/${year}`
-  expect(await ask<Ledger>(secretary, 'GET', yearAt(home))).toEqual(ledger)
-  // What he is to report home is between him and home.
-  expect(await ask<Ledger>(host, 'GET', yearAt(kunming))).toEqual({ ...ledger, draft: '' })
-  await go(member, `/floating/year/${year}`)
-  await member.getByText('工地主题党日').first().waitFor()
-  await member.getByText('已在流入地完成').first().waitFor()
-  await looked(member, 'floating-year')
-  await go(secretary, `/console/o/${home}/floating/ledger/${registration.id}`)
-  await secretary.getByText('工地主题党日').first().waitFor()
-  await looked(secretary, 'console-floating-ledger-home')
-  await go(host, `/console/o/${kunming}/floating/ledger/${registration.id}`)
-  await host.getByText('工地主题党日').first().waitFor()
-  await looked(host, 'console-floating-ledger-host')
+    // The member, the home branch and the host read the same ledger.
+    interface Ledger {
+      participations: { id: string; title: string; attendance: string; gatheringId: string }[]
+      credits: { kind: string; period: string; credit: string }[]
+    }
+    const mine = () => ask<Ledger>(member, 'GET', `/me/floating-years/${year}`)
+    await expect.poll(async () => (await mine()).participations.length).toBe(1)
+    const ledger = await mine()
+    expect(ledger.participations[0]).toMatchObject({ title: '工地主题党日', attendance: 'PRESENT', gatheringId })
+    const month = dayOf(new Date()).slice(0, 7)
+    expect(ledger.credits.find(({ kind, period }) => kind === 'THEME_DAY' && period === month)).toMatchObject({ credit: 'MET_AT_HOST' })
+    const { registration } = await ask<{ registration: { id: string; state: string } }>(member, 'GET', '/me/floating')
+    expect(registration.state).toBe('PARTICIPATING')
+    const yearAt = (organisationId: string) => `/organisations/${organisationId}/floating/${registration.id}/years/${year}`
+    expect(await ask<Ledger>(secretary, 'GET', yearAt(home))).toEqual(ledger)
+    // The host cannot see the draft of his report to the home branch.
+    expect(await ask<Ledger>(host, 'GET', yearAt(kunming))).toEqual({ ...ledger, draft: '' })
+    await go(member, `/floating/year/${year}`)
+    await member.getByText('工地主题党日').first().waitFor()
+    await member.getByText('已在流入地完成').first().waitFor()
+    await looked(member, 'floating-year')
+    await go(secretary, `/console/o/${home}/floating/ledger/${registration.id}`)
+    await secretary.getByText('工地主题党日').first().waitFor()
+    await looked(secretary, 'console-floating-ledger-home')
+    await go(host, `/console/o/${kunming}/floating/ledger/${registration.id}`)
+    await host.getByText('工地主题党日').first().waitFor()
+    await looked(host, 'console-floating-ledger-host')
 
-  // The two committees: who is where, and what ran at the door.
-  await go(host, `/console/o/${kunming}/floating/flows?side=IN`)
-  await looked(host, 'console-floating-flows')
-  await go(host, `/console/o/${kunming}/floating/door`)
-  await host.getByText('龙*华').first().waitFor()
-  await looked(host, 'console-floating-door')
+    // The committee pages show member flows and door checks.
+    await go(host, `/console/o/${kunming}/floating/flows?side=IN`)
+    await looked(host, 'console-floating-flows')
+    await go(host, `/console/o/${kunming}/floating/door`)
+    await host.getByText('龙*华').first().waitFor()
+    await looked(host, 'console-floating-door')
 
-  // And a stranger, with nothing but the bundle the platform gives to everybody.
-  const trust = await openTrust(new Uint8Array(await (await fetch(`${site.url}/pass/trust`)).arrayBuffer()))
-  await go(member, '/pass')
-  const verdict = await verify(await readBoth(await shownCode(member)), trust, new Date())
-  expect(verdict.outcome).toBe('VALID')
-})
+    // A third party can verify the pass with only the public trust bundle.
+    const trust = await openTrust(new Uint8Array(await (await fetch(`${site.url}/pass/trust`)).arrayBuffer()))
+    await go(member, '/pass')
+    const verdict = await verify(await readBoth(await shownCode(member)), trust, new Date())
+    expect(verdict.outcome).toBe('VALID')
+  },
+)
 
-/** The pass inside a presentation: the first of two byte strings of a CBOR array. */
+/** Extracts the pass from a presentation: the first of two byte strings in a CBOR array. */
 function passIn(text: string): Uint8Array {
   const bytes = fromBase45(text.slice('YGL2:'.length))
   const [, head = 0, high = 0, low = 0] = bytes
-  // RFC 8949 §3.1: 0x58 is a length of one byte, 0x59 of two.
+  // RFC 8949 §3.1: 0x58 introduces a one-byte length and 0x59 a two-byte length.
   return head === 0x59 ? bytes.slice(4, 4 + high * 256 + low) : bytes.slice(3, 3 + high)
 }

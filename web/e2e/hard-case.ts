@@ -1,4 +1,7 @@
-/** One hard case through a whistle and three co-building units. Each finds it on 今天, and nobody loads a page twice. */
+/**
+ * Test steps in which a community calls three co-building units to a hard case (吹哨报到). Each user finds the task on 今天 without
+ * reloading the page.
+ */
 import type { Locator, Page } from 'playwright-core'
 import { expect } from 'vitest'
 import { a11yViolations, type TestSite, saveScreenshot, settled, toPage } from './testSite.ts'
@@ -25,7 +28,7 @@ async function act(page: Page, stands: string, step: string, answers?: Answers):
   await page.getByText(`已办：${step}`).waitFor()
 }
 
-/** What a community does with its units and residents is found where each of them looks for it. */
+/** Checks that users can find the community features in the console search and on the phone, and that English navigation labels fit. */
 export async function whereItIsFound(site: TestSite): Promise<void> {
   const shown = (found: Locator) =>
     found

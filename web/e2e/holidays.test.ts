@@ -11,7 +11,7 @@ afterAll(() => site.close())
 
 const inChinese = (day: string) => `${Number(day.slice(5, 7))}月${Number(day.slice(8))}日`
 
-test('a pasted notice fills the form, a mistake is named, and the saved year is kept on the device', async () => {
+test('a pasted notice fills the form, a mistake is reported, and the saved year is cached on the device', async () => {
   const year = Number(dayOf(new Date()).slice(0, 4)) + 1
   const days = calendarOf(`${year}-01-01`, `${year}-12-31`, { county: '110101', market: null })
   const holidays = Map.groupBy(

@@ -68,7 +68,7 @@ test('an untidy roster is mapped, corrected and imported, and an earlier import 
 
   await page.getByRole('row', { name: /隔界村名册\.xlsx.*新增 2 行/ }).waitFor()
 
-  // The demo's own import is undone: new members of this branch are at once in other records, and an undo keeps them.
+  // Undo the demo's import instead of this one. Other records refer to the new members immediately, so an undo would keep them.
   await page.getByRole('link', { name: '党群活动场所统计表.csv' }).click()
   await page.getByRole('cell', { name: '县图书馆党员学习室' }).waitFor()
   await page.getByRole('button', { name: '撤销导入' }).click()

@@ -1,4 +1,4 @@
-/** The head of a county draws a grid and lays official boundaries under it; the browser asks no other address. */
+/** A county head draws a grid and uploads official boundaries. The browser contacts no other host. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { type TestSite, checkBothThemes, saveScreenshot, createTestSite } from './testSite.ts'
 
@@ -11,7 +11,7 @@ afterAll(() => site.close())
 const ring = '[103.138,22.612],[103.14,22.63],[103.16,22.631],[103.163,22.611],[103.138,22.612]'
 const file = { name: '边界.geojson', mimeType: 'application/geo+json', buffer: Buffer.from(`{"type":"Polygon","coordinates":[[${ring}]]}`) }
 
-test('a grid is drawn by keys and mouse, and official boundaries stand on the map with their number', async () => {
+test('a grid is drawn by keyboard and mouse, and official boundaries appear with their approval number', async () => {
   const page = await site.openAs('段永平', '/console/map', { size: 'console' })
   const press = (name: string) => page.getByRole('button', { name }).click()
   for (const name of ['金水河镇', '金水河村', '画网格']) await press(name)

@@ -1,6 +1,6 @@
 /**
- * A form stands open while somebody else changes the same thing: nothing of theirs is overwritten without a word. And what is still being typed when the
- * form is sent, a day, a time or a name, is read or asked for again.
+ * Concurrent edits: saving a form never silently overwrites another user's change. A date, time or name that is still being typed on submit
+ * is either parsed or reported as invalid.
  */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -9,7 +9,7 @@ import { a11yViolations, type TestSite, saveScreenshot, createTestSite } from '.
 import { ask } from './phone.ts'
 
 let site: TestSite
-/** Who changes things meanwhile, by the platform alone. */
+/** The second user, who makes concurrent changes through the API. */
 let recorder: Page
 let organisationId: string
 beforeAll(async () => {
@@ -30,7 +30,10 @@ interface Whole {
   version: number
 }
 
-/** A theme day of tomorrow evening. @returns how to change its plan meanwhile, and how it stands */
+/**
+ * Plans a theme day for tomorrow evening.
+ * @returns its `id`, `now` to fetch it, and `change` to edit it as the second user
+ */
 async function plan() {
   const id = crypto.randomUUID()
   const path = `/organisations/${organisationId}/gatherings/${id}`
@@ -46,7 +49,10 @@ async function plan() {
   return { id, now, change: async (part: object) => ask(recorder, 'PUT', path, { ...first, ...part, version: (await now()).version }) }
 }
 
-/** The page reads again what it shows, as it does when somebody comes back to it. @param part of the address */
+/**
+ * Makes the page refetch its data, as it does when the user returns to the tab.
+ * @param part a substring of the URL to wait for
+ */
 async function readAgain(page: Page, part: string): Promise<void> {
   let isRead = false
   page.on('response', (answer) => {
@@ -65,11 +71,11 @@ async function openAtDesk(who: string, path: string): Promise<Page> {
   return page
 }
 
-/** What the browser says is wrong with a field. */
+/** Returns the browser's validation message for a field. */
 const amiss = (page: Page, label: string) =>
   page.getByLabel(label, { exact: true }).evaluate((field) => (field as HTMLInputElement).validationMessage)
 
-test('a plan at a desk: each field that somebody else changed is shown, in words', async () => {
+test('the console plan form lists each field that another user changed', async () => {
   const { id, now, change } = await plan()
   const page = await openAtDesk('李阿普', `/o/${organisationId}/gatherings/${organisationId}/${id}`)
   await page.getByLabel('地点').fill('村委会')
@@ -85,7 +91,7 @@ test('a plan at a desk: each field that somebody else changed is shown, in words
   expect(await page.getByLabel('几点结束（可不填）', { exact: true }).inputValue()).toBe('21:00')
 })
 
-test('a plan at a desk: what is still being typed is read, or asked for again', async () => {
+test('the console plan form parses or rejects unfinished input on submit', async () => {
   const { id, now } = await plan()
   const page = await openAtDesk('李阿普', `/o/${organisationId}/gatherings/${organisationId}/${id}`)
   await page.getByLabel('时间', { exact: true }).fill('2015')
@@ -115,7 +121,7 @@ test('a plan at a desk: what is still being typed is read, or asked for again', 
   await expect.poll(now).toMatchObject({ place: '村委会', hostId: expect.any(String) as string })
 })
 
-test('a plan on the phone is put together with what others changed while it was open', async () => {
+test('the phone plan form merges changes that others made while it was open', async () => {
   const { id, now, change } = await plan()
   const phone = await site.openAs('李阿普', '/')
   await phone.goto(`${site.url}/meetings/${organisationId}/${id}/edit`)
@@ -126,7 +132,7 @@ test('a plan on the phone is put together with what others changed while it was 
   await expect.poll(now).toMatchObject({ title: '修上段水渠', place: '村委会' })
 })
 
-test('a theme-day kit and a study pack', async () => {
+test('the theme-day kit and study pack forms show concurrent changes', async () => {
   const page = await openAtDesk('周丽萍', '')
   const { posts } = await ask<{ posts: { organisationId: string }[] }>(page, 'GET', '/me')
   const at = posts[0]?.organisationId ?? ''
@@ -165,7 +171,7 @@ test('a theme-day kit and a study pack', async () => {
   }
 })
 
-test('an entry of the branch that is corrected by two', async () => {
+test('a case form reports a conflict when two users edit the same entry', async () => {
   const { items } = await ask<{ items: { id: string; name: string }[] }>(
     recorder,
     'GET',
@@ -198,12 +204,12 @@ test('an entry of the branch that is corrected by two', async () => {
   await page.getByText('每周一贴出').first().waitFor()
   expect(await problem.inputValue()).toBe('排班表没有贴出')
   await page.getByRole('button', { name: '取消' }).click()
-  // What was typed upon the answers before is not put over the new ones.
+  // A draft based on the old answers is not restored over the new ones.
   await opened()
   expect(await problem.inputValue()).toBe('排班表贴出晚')
 })
 
-test('a registration on the phone', async () => {
+test("the phone's floating registration form does not overwrite a concurrent change", async () => {
   const phone = await site.openAs('盘文亮', '/')
   const { member } = await ask<{ member: { memberId: string } }>(phone, 'GET', '/me')
   const id = crypto.randomUUID()

@@ -1,6 +1,7 @@
 /**
- * A member's whole life, on a clock that runs: she applies in 隔界村 and is a full member 27 months later, pays her dues, moves to another prefecture and is
- * elected secretary there. Her village meanwhile loses a member, compares its roster and has a year counted. Papers are kept in test-results/papers.
+ * A member's life cycle on a simulated clock. She applies in 隔界村, becomes a full member 27 months later, pays dues, moves to another
+ * prefecture and is elected secretary there. Her old village records a death, compares its roster and completes its yearly statistics. PDFs
+ * are saved in test-results/papers.
  */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { getMyDues } from '#contract/membership/dues'
@@ -31,39 +32,39 @@ test('an applicant becomes a full member in 27 months', { timeout: long }, async
   expect(await (await herself()).call(getMyMember)).toMatchObject({ stage: 'FULL', counts: true })
 })
 
-test('she pays her dues', async () => {
+test('the member pays her dues', async () => {
   const [clerk, admin] = [await stage.named('白云芬', 'RECORDER'), await stage.named('周丽萍', 'COMMITTEE_ADMIN')]
   paidUntil = await payDues(stage, { clerk, admin, member: await herself() })
   expect(paidUntil).toBe(addMonths(stage.today(), 1).slice(0, 7))
 })
 
-test('she moves to another prefecture, and her dues go along', { timeout: long }, async () => {
+test("a transfer to another prefecture keeps the member's dues status", { timeout: long }, async () => {
   there = await moveToAnotherPrefecture(stage, await herself())
   expect((await (await herself()).call(getMyDues)).account).toMatchObject({ paidUntil })
 })
 
-test('she is elected secretary there', { timeout: long }, async () => {
+test('the member is elected secretary of her new branch', { timeout: long }, async () => {
   const { memberId } = await herself()
   const secretary = await electionChapter(stage, { branch: there.branch, clerk: there.secretary, superior: there.admin, memberId, phone })
   expect(await secretary.call(getMyMember)).toMatchObject({ name, organisationId: there.branch.id, seats: ['书记'] })
 })
 
-test('in her village an old member dies', async () => {
+test("her old branch records a member's death", async () => {
   expect(await recordDeath(stage, '陈万福')).toContain('陈万福同志“去世”')
 })
 
-test('the roster is compared with the national one, and in January the year explains who has gone', async () => {
+test('the roster is compared with the national one, and the yearly statistics list the transfer and the death', async () => {
   await compareRoster(stage)
   await stage.passTo(`${Number(stage.today().slice(0, 4)) + 1}-01-05`)
   const { text } = await lockStatistics(stage)
   for (const part of [/转出1[人名]/, /去世1[人名]/]) expect(text).toMatch(part)
 })
 
-test('the frequent tasks: taps, keys and seconds, and nothing is asked twice', () => {
+test('at least ten frequent tasks are measured, and no text is typed twice', () => {
   const tasks = Object.entries(stage.costs)
   console.table(Object.fromEntries(tasks.map(([task, { taps, keys, seconds }]) => [task, { taps, keys, seconds }])))
   expect(tasks.length).toBeGreaterThanOrEqual(10)
-  // Two counts may well be the same number.
+  // Ignore short values, because two counts can be equal by chance.
   const typed = tasks.flatMap(([, cost]) => Object.values(cost.typed)).filter((text) => text.length > 2)
   expect(typed.length).toBeGreaterThan(5)
   expect(typed.filter((text, n) => typed.indexOf(text) !== n)).toEqual([])

@@ -1,6 +1,6 @@
 /**
- * An ordinary meeting of eleven, recorded by its secretary on the phone with few taps, and nothing asked twice; around it the answers
- * before, a member on patrol, a page that is closed in the middle of writing, and the host's signature.
+ * A secretary records a meeting of eleven members on the phone with few taps and no repeated input. Also covers attendance replies, a
+ * member on patrol, a reload while writing, and the host's signature.
  */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -9,7 +9,7 @@ import { a11yViolations, type TestSite, saveScreenshot, createTestSite, settled 
 const mostTapsAndKeys = 40
 
 let site: TestSite
-/** The meeting the first story records; the second goes on with it. */
+/** Path of the meeting that the first test records and the second test reuses. */
 let meeting: string
 beforeAll(async () => {
   site = await createTestSite({ offline: true })
@@ -24,7 +24,7 @@ async function openPhone(name: string, path = '/'): Promise<Page> {
   return page
 }
 
-/** A theme day of this evening, planned and told by its secretary: it was to begin two hours ago and to end half an hour ago. */
+/** Plans and announces a theme day that was due to start two hours ago and end half an hour ago. */
 async function planThisEvening(page: Page): Promise<string> {
   const planned = await page.evaluate(async () => {
     const kept = (what: string) => localStorage.getItem(`yigongli.${what}`) ?? ''
@@ -51,13 +51,13 @@ async function planThisEvening(page: Page): Promise<string> {
   return planned.path
 }
 
-/** From one time of a clock to the next, `19:30`. */
+/** Returns the minutes from one clock time, such as `19:30`, to another. Wraps at midnight. */
 function minutesBetween(from: string, until: string): number {
   const minutes = (time: string) => Number(time.slice(0, 2)) * 60 + Number(time.slice(3, 5))
   return (minutes(until) - minutes(from) + 1440) % 1440
 }
 
-/** Counts what a person does on this page: every tap and every key. */
+/** Returns page actions that count every tap and keystroke. */
 function counting(page: Page) {
   let done = 0
   const button = (name: string | RegExp) => page.getByRole('button', { name })
@@ -71,7 +71,7 @@ function counting(page: Page) {
       done += 1
       await page.getByRole('link', { name, exact: true }).click()
     },
-    /** A list opens with one tap and closes with another. */
+    /** Counts two taps: one to open the list and one to choose. */
     async choose(label: string | RegExp, option: string) {
       done += 2
       await page.getByLabel(label).selectOption({ label: option })
@@ -87,7 +87,7 @@ test(`a secretary records an ordinary meeting of eleven with at most ${mostTapsA
   const page = await openPhone('李阿普')
   meeting = await planThisEvening(page)
   const member = await openPhone('盘文亮', meeting)
-  // It is said on the phone at once, and to the platform a moment later.
+  // The phone shows the reply immediately and sends it a moment later.
   const told = member.waitForResponse((answer) => answer.url().includes('/api/me/acts/') && answer.ok())
   await member.getByRole('button', { name: '我会到' }).click()
   await told
@@ -99,21 +99,21 @@ test(`a secretary records an ordinary meeting of eleven with at most ${mostTapsA
   expect(await a11yViolations(page)).toEqual([])
   const hand = counting(page)
 
-  // Soon after midnight the evening was yesterday: it is written up.
+  // Shortly after midnight the meeting falls on yesterday, so the button offers a late entry.
   await hand.tap(/^开始$|^补记/)
   await hand.tapLink('记名单')
   await page.locator('.names li').nth(10).waitFor()
   expect(await page.locator('.names li').count()).toBe(11)
   await hand.tap(/其余 \d+ 人都到/)
   await page.getByRole('status').getByText('已保存').waitFor()
-  // Called to the border after all: 到 → 线上 → 请假.
+  // The member was called to a border patrol. Two taps cycle 到 → 线上 → 请假.
   for (let tap = 0; tap < 2; tap += 1) await hand.tap(/盘文亮/)
   await hand.choose('盘文亮请假的原因', '巡边')
   await saveScreenshot(page, 'minutes-roll')
 
   await hand.tapLink('写记录')
   await page.getByLabel('第 1 项议题', { exact: true }).waitFor()
-  // Planned once, asked never again: the agenda, the host, the day and the times stand there.
+  // The agenda, host, date and times are prefilled from the plan.
   expect(await page.getByLabel('第 1 项议题', { exact: true }).inputValue()).toBe('先修哪一段')
   const [from, until] = [
     await page.getByLabel('开始', { exact: true }).inputValue(),
@@ -124,19 +124,19 @@ test(`a secretary records an ordinary meeting of eleven with at most ${mostTapsA
   await hand.tap('第 1 项议题：这一项有表决')
   await page.locator('.sum').first().waitFor()
   expect(await page.locator('.sum').first().innerText()).toContain('须有')
-  // Was: 010 stayed 010.
+  // Regression check: a leading zero is removed.
   const agree = page.getByLabel('赞成')
   const all = await agree.inputValue()
   await agree.fill(`0${all}`)
   expect(await agree.inputValue()).toBe(all)
-  // Was: written opinions stayed out of sight with a vote that has none, and the record was refused for them.
+  // Regression check: written opinions are dropped for a vote type that has none. Otherwise the server rejects the record.
   await page.getByRole('radio', { name: '接收党员、转正' }).check()
   await page.getByLabel('缺席党员的书面意见').fill('1')
   await page.getByRole('radio', { name: '一般事项' }).check()
   await saveScreenshot(page, 'minutes-record')
   expect(await a11yViolations(page)).toEqual([])
 
-  // The page is closed in the middle of it: what was written is still there.
+  // The draft survives a reload.
   await page.reload()
   await page.getByText('已存在这部手机里').waitFor()
   expect(await page.getByLabel('说了什么、怎么定的').first().inputValue()).toContain('同意先修水渠')
@@ -147,7 +147,7 @@ test(`a secretary records an ordinary meeting of eleven with at most ${mostTapsA
   expect(hand.count()).toBeLessThanOrEqual(mostTapsAndKeys)
 })
 
-test('on patrol the agenda is read first; what is said waits on the phone and counts when the recorder says so', async () => {
+test('a contribution from a patrol is queued offline and counts as attendance once the recorder accepts it', async () => {
   const member = await openPhone('盘文亮')
   await member.goto(`${site.url}${meeting}/patrol`)
   await member.getByRole('heading', { name: '我说几句' }).waitFor()

@@ -1,6 +1,6 @@
 /**
- * The phone: a gathering from plan to archive with three people's phones, and what every page owes its reader — no barrier in light,
- * dark and elder mode, room at 320 px and at double text size, the keyboard, its empty, offline and error states, the second visit without a network.
+ * The phone app. Three users take a gathering from plan to archive. Every page is checked for accessibility in light, dark and large-text
+ * modes, and for fit at 320 px and at double text size. Also covers the keyboard, the empty and error states, and an offline second visit.
  */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -33,7 +33,7 @@ async function go(page: Page, path: string): Promise<void> {
   await settled(page)
 }
 
-/** Goes on within the app, as a tap on a link does: nothing is loaded anew. */
+/** Navigates within the app without a reload, like a tap on a link. */
 async function turn(page: Page, path: string): Promise<void> {
   await page.evaluate(async (to) => {
     history.pushState(null, '', to)
@@ -45,7 +45,7 @@ async function turn(page: Page, path: string): Promise<void> {
 
 const here = (page: Page) => new URL(page.url()).pathname
 
-/** The addresses of this person's gatherings by state, newest first. */
+/** Returns the path of the user's first listed gathering in this state. */
 async function gatheringIn(page: Page, state: string): Promise<string> {
   const path = await page.evaluate(async (wanted) => {
     const headers = { 'x-device-id': localStorage.getItem('yigongli.device') ?? '' }
@@ -58,10 +58,10 @@ async function gatheringIn(page: Page, state: string): Promise<string> {
   return path
 }
 
-/** How far the page is wider than the window, in px. */
+/** Returns the page's horizontal overflow in pixels. */
 const tooWide = (page: Page) => page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth)
 
-/** Every page of the phone with something on it. */
+/** Lists the phone pages to check, with paths that have data. */
 async function allPages(page: Page): Promise<[name: string, path: string][]> {
   const told = await gatheringIn(page, 'NOTIFIED')
   const draft = await gatheringIn(page, 'DRAFT_MINUTES')
@@ -94,7 +94,7 @@ async function allPages(page: Page): Promise<[name: string, path: string][]> {
 }
 
 describe('every page', () => {
-  test('has no barrier in light and dark, and fits 360 px at double text size without scrolling sideways', async () => {
+  test('has no accessibility violations in either theme, and fits 360 px at double text size', async () => {
     const page = await openPhone(secretary)
     for (const [name, path] of await allPages(page)) {
       await turn(page, path)
@@ -105,7 +105,7 @@ describe('every page', () => {
     }
   }, 240_000)
 
-  test('in elder mode is larger, has no barrier and contrasts of 7 : 1, and fits 320 px', async () => {
+  test('in large-text mode is larger, has no accessibility violations at 7:1 contrast, and fits 320 px', async () => {
     const page = await openPhone(secretary)
     const usual = await page.locator('h1').evaluate((h1) => Number.parseFloat(getComputedStyle(h1).fontSize))
     await page.evaluate(() => localStorage.setItem('yigongli.elder', 'yes'))
@@ -128,7 +128,7 @@ describe('a gathering', () => {
   test('goes from plan to archive on three phones', async () => {
     const [notes, mine, chair] = [await openPhone(recorder), await openPhone(member), await openPhone(secretary)]
 
-    // The recorder plans a general meeting with a lecture and tells the members in one step.
+    // The recorder plans a general meeting with a lecture and notifies the members in one step.
     await go(notes, '/meetings/plan?kind=GENERAL_MEETING')
     await notes.getByLabel('党课').check()
     await notes.getByLabel('标题').fill('支部党员大会和党课：冬季巡边')
@@ -139,7 +139,7 @@ describe('a gathering', () => {
     await notes.locator('.state', { hasText: '已通知' }).waitFor()
     const path = here(notes)
 
-    // The member is told, with the reason.
+    // The member's notification explains why he received it.
     await go(mine, '/notices')
     const notice = mine.locator('.notice', { hasText: '冬季巡边' })
     expect(await notice.textContent()).toContain('应到名单')
@@ -147,12 +147,12 @@ describe('a gathering', () => {
     await mine.getByRole('link', { name: '请假' }).waitFor()
     expect(await mine.getByRole('link', { name: '签到' }).count()).toBe(0)
 
-    // It begins; nobody is there yet, and the page says by how many and by which article.
+    // The meeting starts with no attendees. The page shows the quorum shortfall and cites the article.
     await notes.getByRole('button', { name: '开始' }).click()
     await notes.locator('.late-edge', { hasText: '支部党员大会' }).waitFor()
     expect(await notes.locator('.late-edge').first().textContent()).toMatch(/还差\d+人.*第十一条/)
 
-    // The member scans the code on the recorder's phone: the camera opens the address, nothing is left to tap.
+    // The member scans the code on the recorder's phone. Opening its URL signs him in without a further tap.
     await go(notes, `${path}/code`)
     await notes.locator('.qr').waitFor()
     await saveScreenshot(notes, 'mobile-story-code')
@@ -165,7 +165,7 @@ describe('a gathering', () => {
     expect(await a11yViolations(mine)).toEqual([])
     await saveScreenshot(mine, 'mobile-story-signed-in')
 
-    // Roll-call: a tap cycles, the heading counts, saving is continuous.
+    // Roll call: a tap cycles the status, the heading shows the count, and changes save automatically.
     await go(notes, `${path}/roll`)
     const present = notes.locator('.arithmetic-heads b').nth(1)
     expect(await present.textContent()).toBe('1')
@@ -185,7 +185,7 @@ describe('a gathering', () => {
     await notes.getByRole('status').getByText('已保存').waitFor()
     await saveScreenshot(notes, 'mobile-story-roll')
 
-    // The record, with a vote; that its votes do not add up is said while they are typed.
+    // The record has a vote. A wrong total is reported while the user types.
     await notes.getByRole('link', { name: '写记录' }).click()
     await atHeading(notes, '会议记录')
     await notes.getByLabel('说了什么、怎么定的').fill('从下月起两人一组，每天两班。')
@@ -195,7 +195,7 @@ describe('a gathering', () => {
     await notes.getByLabel('会议记录', { exact: true }).fill('会议通过了冬季巡边排班。')
     expect(await notes.locator('.vote').getByRole('status').textContent()).toContain('票数合计')
     await notes.getByLabel('反对').fill('0')
-    // Was: the first of the alphabet had hosted, and it had ended this minute. What nobody said is asked for, in sight of whoever pressed the button.
+    // The host and the end time have no guessed defaults. The error for a missing value scrolls into view.
     await notes.getByRole('button', { name: '签名并存下' }).click()
     const missing = notes.getByRole('alert').filter({ hasText: '请填写几点结束' })
     await expect.poll(() => missing.evaluate((line) => line.getBoundingClientRect().top)).toBeGreaterThan(0)
@@ -209,7 +209,7 @@ describe('a gathering', () => {
     expect(Number(agree)).toBeGreaterThan(5)
     expect(await notes.getByRole('button', { name: '确认' }).count(), 'the recorder may not confirm').toBe(0)
 
-    // The secretary finds it on the home page, confirms it and sees what it has fulfilled.
+    // The secretary opens the record from the home page, confirms it and sees which duties it met.
     await go(chair, '/')
     await chair.locator('.meeting-card', { hasText: '冬季巡边' }).getByRole('link', { name: '去确认记录' }).click()
     await chair.getByRole('button', { name: '确认' }).click()
@@ -223,23 +223,23 @@ describe('a gathering', () => {
     await chair.getByRole('button', { name: '归档' }).click()
     await chair.locator('.state', { hasText: '已归档' }).waitFor()
 
-    // It stands in the member's own attendance.
+    // The meeting appears in the member's attendance list.
     await go(mine, '/me/attendance')
     expect(await mine.locator('.rows li', { hasText: '冬季巡边' }).textContent()).toContain('到会')
   }, 120_000)
 
-  test('is refused without a kind, with the sentence at its field, and nothing is lost', async () => {
+  test('is rejected without a kind, shows the error at the field and keeps the input', async () => {
     const page = await openPhone(secretary, '/meetings/plan')
     await page.getByLabel('标题').fill('没有选类型')
     await page.getByRole('button', { name: '先存下' }).click()
     expect(await page.locator('.kinds').getByRole('alert').textContent()).toContain('至少选一种')
     expect(await page.getByLabel('标题').inputValue()).toBe('没有选类型')
-    // Was: a reload, or a call that came in, and everything was gone.
+    // The draft survives a reload, which an incoming call can cause.
     await page.reload()
     await expect.poll(() => page.getByLabel('标题').inputValue()).toBe('没有选类型')
   })
 
-  test('keeps the roll that could not be sent, says so, and sends it when the network is back', async () => {
+  test('stores the roll call while offline, shows that status, and sends it on reconnection', async () => {
     const page = await openPhone(recorder)
     await go(page, `${await gatheringIn(page, 'DRAFT_MINUTES')}/roll`)
     const cell = page.locator('.name').first()
@@ -258,7 +258,7 @@ describe('a gathering', () => {
 })
 
 describe('home', () => {
-  test('shows a duty in words, and why: the rule, the article and the arithmetic', async () => {
+  test('shows a duty and explains it with the rule, the article and the calculation', async () => {
     const page = await openPhone(secretary)
     const duty = page.locator('.duty-card').first()
     expect(await duty.locator('h3').textContent()).toMatch(/还差 \d+ 次/)
@@ -272,7 +272,7 @@ describe('home', () => {
     expect(await page.getByRole('dialog').count()).toBe(0)
   })
 
-  test('of a member shows no duties of the branch; a person with two posts acts in one', async () => {
+  test('hides branch duties from a member, including a secretary who switches to the member post', async () => {
     const page = await openPhone(member)
     expect(await page.locator('.duty-card').count()).toBe(0)
     const chair = await openPhone(secretary)
@@ -283,14 +283,14 @@ describe('home', () => {
   })
 })
 
-/** Values of the phone's own store of this person, and how many of them hold the name as text. */
+/** Counts the values in the offline cache, and those that contain the name as plain text. */
 async function keptInClear(page: Page, name: string) {
   const shelf = await inStore(page, 'shelf')
   return { values: shelf.length, named: shelf.filter(({ text }) => text.includes(name)).length }
 }
 
 describe('states', () => {
-  test('an empty month says what will stand here and how', async () => {
+  test('an empty month explains when gatherings will appear', async () => {
     const page = await openPhone(member, '/meetings')
     for (let month = 0; month < 4; month += 1) await page.getByRole('button', { name: '下个月' }).click()
     await settled(page)
@@ -298,14 +298,14 @@ describe('states', () => {
     await saveScreenshot(page, 'mobile-meetings-empty')
   })
 
-  test('what does not exist, and what is not mine, is said in a sentence', async () => {
+  test('a missing or inaccessible record shows an error message', async () => {
     const page = await openPhone(member, '/meetings/00000000-0000-7000-8000-000000000001/00000000-0000-7000-8000-000000000002')
     await page.locator('[data-state=error]').waitFor()
     expect(await a11yViolations(page)).toEqual([])
     await saveScreenshot(page, 'mobile-error')
   })
 
-  test('the second visit opens without a network and shows what is kept; what is kept about people cannot be read', async () => {
+  test('a second visit works offline, and cached personal data is encrypted', async () => {
     const page = await openPhone(member)
     await page.evaluate(async () => {
       await navigator.serviceWorker.ready
@@ -329,7 +329,7 @@ describe('states', () => {
     await saveScreenshot(page, 'mobile-offline')
   })
 
-  test('can be installed: a manifest with its icons', async () => {
+  test('the app has a manifest whose icons all load', async () => {
     const page = await site.open('/')
     const href = await page.locator('link[rel=manifest]').getAttribute('href')
     const manifest = await page.evaluate(async (address) => {
@@ -341,7 +341,7 @@ describe('states', () => {
   })
 })
 
-test('the keyboard does everything: sign in, the tabs, a switch, a sheet', async () => {
+test('sign-in, tabs and bottom sheets work by keyboard', async () => {
   const page = await site.open('/')
   await page.locator('.sign-in-demo button').first().waitFor()
   const tabTo = async (name: string, whole = false) => {

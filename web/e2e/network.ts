@@ -1,18 +1,24 @@
-/** The line between a phone and the platform, which breaks when it is told to. */
+/** A TCP proxy between a phone and the server that simulates network failures. */
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net'
 
 export interface Line {
   url: string
-  /** Lets so many bytes through to the phone and then nothing more. */
+  /** Forwards about this many more bytes to the phone, then stalls. */
   holdAfter(bytes: number): void
   break(): void
   mend(): void
-  /** Breaks the connection once in the middle of the answer to the next request that begins like this: its head has arrived, its content has not. */
+  /**
+   * Drops the connection once, after the response headers but before the end of the body. Applies to the next request that starts with this
+   * text.
+   */
   cutAnswerTo(beginning: string): void
   close(): void
 }
 
-/** @param port of the platform */
+/**
+ * Starts the proxy. `break` drops all connections until `mend` is called.
+ * @param port the server's port
+ */
 export async function openLine(port: number): Promise<Line> {
   let left = Infinity
   let broken = false

@@ -1,6 +1,6 @@
 /**
- * Whatever a notice leads to opens on the face one holds: every address that the platform writes into a notice is opened from the phone and from the
- * console. A new one without a page fails here.
+ * Opens every link that the server can put in a notification, from both the phone app and the console. A new link without a page fails this
+ * test.
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -14,18 +14,18 @@ import { type TestSite, createTestSite, settled } from './testSite.ts'
 
 const projectRoot = fileURLToPath(new URL('../..', import.meta.url))
 const secretary = '李阿普'
-/** Only an expert has it: assessment/session.ts opens it from 今天 on both faces. */
+/** For experts only. assessment/session.ts opens it from 今天 in both apps. */
 const isOfExperts = (address: string) => address.startsWith('/sessions/')
 const ofHeads = '/console/partners'
 const ofStock = '/console/registers?register=stock'
-/** Only a village station has one. */
+/** For village stations only. */
 const ofRound = '/console/round'
-/** Only officers of the exchange have it: zones/exchange.ts opens it from 今天. */
+/** For exchange officers only. zones/exchange.ts opens it from 今天. */
 const ofExchange = '/console/exchange'
-/** Letters that are stuck are for committees. */
+/** The list of stuck transfers is for committees only. */
 const isRadar = (address: string) => /^\/console\/o\/.*\/transfers$/.test(address)
 
-/** Pages of the office that assesses. */
+/** Pages of the assessing office. */
 const isAssessing = (address: string) => /^\/console\/(scheme$|\w+\?assessment=)/.test(address)
 
 /** Pages of the administrators. */
@@ -37,7 +37,7 @@ beforeAll(async () => {
 }, 180_000)
 afterAll(() => site.close())
 
-/** Files whose paths are no pages: addresses of other systems, of icons, and paths in the agency tree. */
+/** Files whose path strings are not pages: URLs of other systems, icon URLs and paths in the agency tree. */
 const toOthers = [
   'public-services/partners/announce',
   'directory/maps/tiles',
@@ -45,12 +45,12 @@ const toOthers = [
   'directory/agencies/staffing',
 ].map((file) => `server/modules/${file}.ts`)
 
-/** Their pages exist on the intranet only: two-zones.test.ts goes to some of them from 今天. */
+/** These modules have pages only on the intranet. two-zones.test.ts opens some of them from 今天. */
 const isInner = (path: string) => intranetModules.some(({ name }) => path.startsWith(`server/modules/intranet/${name}/`))
-/** Where those of the intranet are sent who are told of late cases. */
+/** The link in overdue-case notifications for intranet roles. */
 const ofInnerRoles = '/console/'
 
-/** All addresses in the modules, as they are written there: nothing else in them begins with a slash and a small letter. */
+/** Collects the link templates from the modules' source. No other string there starts with a slash and a lowercase letter. */
 function addresses(): string[] {
   const files = [...filesBelow(projectRoot, 'server/modules'), 'web/shared/tasks.ts'].filter(
     (path) => !path.endsWith('.test.ts') && !toOthers.includes(path) && !isInner(path),
@@ -59,7 +59,7 @@ function addresses(): string[] {
   return [...new Set(written.map(([, , address = '']) => address))]
 }
 
-/** An address with something in its places. */
+/** Fills a link template's placeholders with sample values. */
 const filled = (address: string, organisationId: string) =>
   address.replaceAll(/\$\{([^}]+)\}/g, (_all, what: string) =>
     /year|slice/.test(what) ? '2026' : /kind/.test(what) ? 'THEME_DAY' : /day/.test(what) ? '2026-12-31' : organisationId,
@@ -79,7 +79,10 @@ async function tellAll(hrefs: readonly string[], accountId: string): Promise<voi
   await transact(site.app.jobsPool, (ctx) => notify(ctx, notices))
 }
 
-/** Opens what each link leads to: inside the face as a tap does, the other face by its address. @returns those that lead nowhere */
+/**
+ * Opens each link, by client-side navigation within an app or by a page load for the other app.
+ * @returns the broken links
+ */
 async function openEach(page: Page, list: string): Promise<string[]> {
   const nowhere: string[] = []
   const links = await page
@@ -99,14 +102,14 @@ async function openEach(page: Page, list: string): Promise<string[]> {
   return nowhere
 }
 
-test('every address that a notice carries opens a page, on the phone and on the console', async () => {
+test('every notification link opens a page, on the phone and in the console', async () => {
   const phone = await site.openAs(secretary, '/')
   const { accountId, organisationId } = await transact(site.app.jobsPool, (ctx) =>
     ctx.get(sql<{ accountId: string; organisationId: string }>`
       select a.id as "accountId", p.node_id as "organisationId" from platform.account a join platform.post p on p.account_id = a.id
       where a.name = ${secretary} and p.role = 'BRANCH_SECRETARY'`),
   )
-  // Of offices only: subsidy.test.ts opens a case from 今天, and the others are opened below.
+  // Exclude links for offices. subsidy.test.ts opens a case from 今天, and the rest are opened below.
   const common = addresses().filter(
     (address) => !address.startsWith('/console/cases') && ![ofHeads, ofStock, ofRound, ofExchange, ofInnerRoles].includes(address),
   )

@@ -1,6 +1,6 @@
 /**
- * A day without a network: the app opens, the roll is called and a member signs in, a phone is killed, and back in range everything is
- * on record exactly once. What waits is said at the top, and signing out would lose it only after a warning.
+ * Offline use of the phone app. The recorder calls the roll, a member signs in, and one app is restarted. After reconnection, each command
+ * is recorded exactly once. The status bar shows pending commands, and sign-out warns before deleting them.
  */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -16,7 +16,7 @@ beforeAll(async () => {
 })
 afterAll(() => site.close())
 
-/** The phone has put its shell and this gathering away for the time without a network. */
+/** Waits until the phone has cached the app shell and this gathering. */
 async function isReady(page: Page, gatheringId: string): Promise<void> {
   await page.evaluate(async () => void (await navigator.serviceWorker.ready))
   await expect.poll(() => lag(site.app.jobsPool, 'sync.changes')).toBe(0)
@@ -36,7 +36,10 @@ interface Whole {
   roster: { name: string; state: string }[]
 }
 
-/** Plans, tells and begins a lecture. @returns its id, and where it stands in the interface and on the phone */
+/**
+ * Plans, announces and starts a lecture.
+ * @returns its ID, its API `path` and its `page` in the phone app
+ */
 async function beginLecture(recorder: Page, title: string): Promise<{ gatheringId: string; path: string; page: string }> {
   const me = await ask<{ posts: { role: string; organisationId: string }[] }>(recorder, 'GET', '/me')
   const organisationId = me.posts.find(({ role }) => role === 'RECORDER')?.organisationId ?? ''
@@ -50,20 +53,20 @@ async function beginLecture(recorder: Page, title: string): Promise<{ gatheringI
   return { gatheringId, path, page: path.replace('/organisations', '/meetings').replace('/gatherings', '') }
 }
 
-test('is opened, worked through, killed and counted once', async () => {
+test('offline commands survive a restart and are each recorded once', async () => {
   const recorder = await site.openAs('白云芬', '/')
   const member = await site.openAs('盘文亮', '/')
   const { gatheringId, path, page } = await beginLecture(recorder, '界河边的党课')
-  // He asks for leave and comes after all.
+  // The member asks for leave, but attends later.
   const { member: his } = await ask<{ member: { memberId: string } }>(member, 'GET', '/me')
   await ask(member, 'PUT', `${path}/leave/${his.memberId}`, { reason: 'BORDER_PATROL' })
   for (const phone of [recorder, member]) await isReady(phone, gatheringId)
 
-  // Out of range. Reloaded, the app opens all the same.
+  // The app still loads while offline.
   for (const phone of [recorder, member]) await phone.context().setOffline(true)
   await recorder.goto(`${site.url}${page}/roll`)
   await truth(recorder).getByText('没有网络').waitFor()
-  // Was: “请假 · 自己签到”.
+  // Regression check: the member's own leave request must not be labelled “请假 · 自己签到”.
   await recorder.locator('.name-leave').getByText('自己请的').waitFor()
   await recorder.locator('.names button').nth(1).click()
   await truth(recorder).getByText('本地已存 1 项').waitFor()
@@ -72,13 +75,13 @@ test('is opened, worked through, killed and counted once', async () => {
   await saveScreenshot(recorder, 'offline-roll')
   expect(await a11yViolations(recorder)).toEqual([])
 
-  // The member signs in where the signal ends.
+  // The member signs in offline.
   await member.goto(`${site.url}${page}/sign-in`)
   await member.getByRole('button', { name: /线上/ }).last().click()
   await member.getByText('界河边的党课').waitFor()
   await truth(member).getByText('本地已存 1 项').waitFor()
 
-  // The recorder's phone is killed, started again, and still knows.
+  // The recorder's outbox survives a restart of the app.
   const context = recorder.context()
   await recorder.close()
   const again = await context.newPage()
@@ -86,7 +89,7 @@ test('is opened, worked through, killed and counted once', async () => {
   await again.getByText('待发送 2 项').waitFor()
   await saveScreenshot(again, 'offline-outbox')
   expect(await a11yViolations(again)).toEqual([])
-  // Was: a green dot and another age than the line above it.
+  // Regression check: no green freshness indicator contradicts the status bar.
   await again.goto(site.url)
   await truth(again).getByText('数据截至').waitFor()
   expect(await again.locator('.fresh').count()).toBe(0)
@@ -97,7 +100,7 @@ test('is opened, worked through, killed and counted once', async () => {
   await saveScreenshot(again, 'offline-leaving')
   await again.getByRole('button', { name: '先不退出' }).click()
 
-  // Back in range.
+  // Both phones reconnect.
   await context.setOffline(false)
   await member.context().setOffline(false)
   const whole = () => ask<Whole>(again, 'GET', path)
@@ -113,10 +116,10 @@ test('is opened, worked through, killed and counted once', async () => {
 })
 
 /**
- * Was: minutes signed without a network with more votes than people were refused later, and every word of them was gone; with a vote that was right
- * the page of the meeting broke until the network was back.
+ * Covers two regressions: offline minutes were lost when the server rejected their vote count, and a valid offline vote crashed the meeting
+ * page until reconnection.
  */
-test('what the platform refuses comes back by its name, and its form opens with every word', { timeout: 240_000 }, async () => {
+test('a rejected offline command is listed by name, and its form reopens with all input', { timeout: 240_000 }, async () => {
   const phone = await site.openAs('白云芬', '/')
   const { gatheringId, path, page } = await beginLecture(phone, '村口的党课')
   const { roster } = await ask<{ roster: { memberId: string }[] }>(phone, 'GET', path)
@@ -130,7 +133,7 @@ test('what the platform refuses comes back by its name, and its form opens with 
   await phone.getByLabel('主持人').selectOption({ label: '李阿普' })
   await phone.getByLabel('结束', { exact: true }).fill(timeOf(new Date().toISOString()))
 
-  // What is known to be wrong is not let pass.
+  // The client rejects input that it can tell is invalid.
   await phone.getByLabel('第 1 项议题', { exact: true }).fill('修哪一段')
   await phone.getByLabel('说了什么、怎么定的').fill('先修上段，材料各家出')
   await phone.getByRole('button', { name: '第 1 项议题：这一项有表决' }).click()
@@ -148,7 +151,7 @@ test('what the platform refuses comes back by its name, and its form opens with 
   await phone.getByRole('heading', { name: '决议' }).waitFor()
   await truth(phone).getByText('本地已存 1 项').waitFor()
 
-  // Meanwhile the secretary has sent half of them home.
+  // Meanwhile the secretary marks five members absent.
   const secretary = await site.openAs('李阿普', '/')
   await mark(secretary, 'ABSENT', roster.slice(0, 5))
   await phone.context().setOffline(false)
@@ -159,7 +162,7 @@ test('what the platform refuses comes back by its name, and its form opens with 
   expect(await a11yViolations(phone)).toEqual([])
   await saveScreenshot(phone, 'offline-refused-home')
   await phone.goto(`${site.url}/sync`)
-  // Was: the same reason twice. One is found, or this fails.
+  // The reason must appear once. The locator fails if it matches twice.
   await phone.getByText(/票数合计/).waitFor()
   await saveScreenshot(phone, 'offline-refused')
   await phone.getByRole('link', { name: '改好再送' }).click()
@@ -171,8 +174,8 @@ test('what the platform refuses comes back by its name, and its form opens with 
   await expect.poll(() => truth(phone).count()).toBe(0)
 })
 
-/** Was: a return before the departure was taken for a moment, refused, and the form was empty without a word. */
-test('a registration that cannot be says so at its field and keeps the rest', async () => {
+/** Regression: a return date before the departure was queued, then rejected, and the form was cleared without a message. */
+test('an invalid floating registration shows the error at the field and keeps the input', async () => {
   const phone = await site.openAs('盘文亮', '/')
   await phone.goto(`${site.url}/floating`)
   await phone.getByRole('radio', { name: '省外' }).check()
@@ -185,7 +188,7 @@ test('a registration that cannot be says so at its field and keeps the rest', as
   expect(await a11yViolations(phone)).toEqual([])
 })
 
-test('an answer that stops in the middle is none: what was done is kept, said to wait, and sent again by itself', async () => {
+test('after a truncated response, the command stays pending and is resent automatically', async () => {
   const line = await openLine(Number(new URL(site.url).port))
   try {
     const phone = await site.open('/')

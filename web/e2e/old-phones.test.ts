@@ -1,6 +1,6 @@
 /**
- * Whatever opens the pages gets at least a sentence: phones of 2021, a plain http address, browsers that cannot read the scripts, and errors that
- * nobody expected. The whole life of a branch in an old browser is told by the border village.
+ * The pages work, or at least show a message, in a 2021 browser, over plain HTTP, when scripts cannot be parsed, and after an unexpected
+ * error. border-village.test.ts runs a full scenario in the old browser.
  */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -14,7 +14,7 @@ const sizes = [
   ['screen', '/screen'],
 ] as const
 
-/** What goes wrong on this page without anybody being told. */
+/** Collects the page's uncaught errors. */
 function errorsOf(page: Page): string[] {
   const errors: string[] = []
   page.on('pageerror', ({ message }) => errors.push(message))
@@ -28,7 +28,7 @@ describe.skipIf(noOldChromium !== undefined)('in Chromium 92', () => {
   })
   afterAll(() => site.close())
 
-  test.each(sizes)('the %s opens, and somebody signs in', async (size, path) => {
+  test.each(sizes)('the %s app opens and a user signs in', async (size, path) => {
     const page = await site.open(path, { size })
     const errors = errorsOf(page)
     await page.reload()
@@ -40,7 +40,7 @@ describe.skipIf(noOldChromium !== undefined)('in Chromium 92', () => {
     expect(errors).toEqual([])
   })
 
-  test('a pass can be checked', async () => {
+  test('the pass verification page loads without errors', async () => {
     const page = await site.open('/verify')
     const errors = errorsOf(page)
     await page.reload()
@@ -51,19 +51,19 @@ describe.skipIf(noOldChromium !== undefined)('in Chromium 92', () => {
   })
 })
 
-describe('in the Chromium of today', () => {
+describe('in current Chromium', () => {
   let site: TestSite
   beforeAll(async () => {
     site = await createTestSite()
   })
   afterAll(() => site.close())
 
-  test('over plain http pages work as long as there is a network, and say what needs https', async () => {
+  test('over plain HTTP, pages work online and explain which features need HTTPS', async () => {
     const page = await site.open('/verify')
     const errors = errorsOf(page)
-    // An address that is not this machine's: browsers give such a page no keys, no service worker and no random ids.
+    // A non-local HTTP origin is not a secure context: it has no Web Crypto keys, service worker or `randomUUID`.
     await page.context().route('http://village.test/**', async (route) => {
-      // The line on which calls ring never ends, so it cannot be handed on whole.
+      // The event stream for incoming calls never ends, so it cannot be buffered and forwarded.
       if (route.request().resourceType() === 'eventsource') return route.abort()
       const { pathname, search } = new URL(route.request().url())
       const headers = { ...(await route.request().allHeaders()), host: new URL(site.url).host, origin: site.url }
@@ -83,10 +83,10 @@ describe('in the Chromium of today', () => {
     expect(errors).toEqual([])
   })
 
-  test('a browser that cannot read the scripts is told which ones can', async () => {
+  test('a browser that cannot parse the scripts shows the list of supported browsers', async () => {
     const context = (await site.open('/api/docs')).context()
     await context.route('**/assets/*.js', (route) => route.fulfill({ contentType: 'text/javascript', body: 'newer than this browser' }))
-    // Each waits a while for its scripts before it says so: all at once.
+    // Each page waits for its scripts before showing the message, so open them in parallel.
     const pages = await Promise.all(
       ['/', '/console', '/screen', '/verify'].map(async (path) => {
         const page = await context.newPage()
@@ -102,14 +102,14 @@ describe('in the Chromium of today', () => {
     expect(await a11yViolations(page)).toEqual([])
   })
 
-  /** Something of another shape than the page was promised: its people to sign in as; a browser that does not count the minutes. */
+  /** Causes an unexpected error: a malformed list of demo users, or on /verify a `setInterval` that throws. */
   const breakPage = (page: Page, path: string) =>
     path === '/verify'
       ? page.addInitScript('globalThis.setInterval = () => { throw new Error("nobody expected this") }')
       : page.route('**/api/demo-people', (route) => route.fulfill({ json: { items: [null] } }), { times: 1 })
 
   test.each([...sizes, ['phone', '/verify'] as const])(
-    'an error nobody expected shows a sentence and a way on: %s, %s',
+    'an unexpected error shows a message and a retry button: %s, %s',
     async (size, path) => {
       const page = await site.open('/api/docs', { size })
       await breakPage(page, path)
@@ -118,7 +118,7 @@ describe('in the Chromium of today', () => {
       expect(await a11yViolations(page)).toEqual([])
       await saveScreenshot(page, `unexpected-${path.slice(1) || size}`)
       await page.getByRole('button', { name: '再试一次' }).click()
-      // The people are themselves again; the browser is not.
+      // After the retry, the demo users are valid again, but `setInterval` still throws.
       await page.getByRole('heading', { name: path === '/verify' ? '这一页出了错' : '登录' }).waitFor()
     },
   )

@@ -1,4 +1,4 @@
-/** What a branch carries away: minutes from the phone, the year from the console, the calendar at an address that can be revoked. */
+/** Downloads and uploads: meeting documents on the phone, yearly exports in the console, a revocable calendar feed, and Excel imports. */
 import { readFile } from 'node:fs/promises'
 import exceljs from 'exceljs'
 import type { Page } from 'playwright-core'
@@ -12,13 +12,16 @@ beforeAll(async () => {
 })
 afterAll(() => site.close())
 
-/** Presses what gives a file. @returns its name and its first bytes */
+/**
+ * Triggers a download.
+ * @returns the file's name and first bytes
+ */
 async function take(page: Page, press: () => Promise<void>): Promise<{ name: string; begins: string }> {
   const [download] = await Promise.all([page.waitForEvent('download'), press()])
   return { name: download.suggestedFilename(), begins: (await readFile(await download.path())).subarray(0, 5).toString('latin1') }
 }
 
-test('the secretary puts the address of the branch right, binds the year and takes ledger, minutes and archive from the console', async () => {
+test('the secretary corrects the branch address and downloads the ledger and the yearbook', async () => {
   const page = await site.openAs('李阿普', '/console', { size: 'console' })
   await toPage(page, '概况')
   const basics = page.getByRole('region', { name: '基本情况' })
@@ -41,7 +44,7 @@ test('the secretary puts the address of the branch right, binds the year and tak
   expect(await take(page, () => bound.click())).toMatchObject({ begins: '%PDF-' })
 })
 
-test('a member takes the notice from the phone, and opens and revokes a calendar', async () => {
+test('a member downloads a meeting notice on the phone, then creates and revokes a calendar feed', async () => {
   const page = await site.openAs('李阿普', '/meetings')
   await page.locator('a[href^="/meetings/"]:not([href$="/plan"])').first().click()
   const notice = await take(page, () => page.getByRole('button', { name: '会议通知' }).click())
@@ -60,7 +63,7 @@ test('a member takes the notice from the phone, and opens and revokes a calendar
   expect((await read()).status).toBe(404)
 })
 
-/** Presses what gives a workbook. */
+/** Clicks a download button and parses the workbook. */
 async function bookFrom(page: Page, button: string | RegExp): Promise<exceljs.Workbook> {
   const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: button }).click()])
   return new exceljs.Workbook().xlsx.readFile(await download.path())
@@ -76,7 +79,7 @@ function setCell(book: exceljs.Workbook, row: number, head: string, value: strin
   if (sheet !== undefined) sheet.getCell(row, (sheet.getRow(1).values as string[]).indexOf(head)).value = value
 }
 
-test('the province amends an item in Excel: what is unlawful is refused, and a second head agrees to the rest', async () => {
+test('an Excel amendment of an item is rejected if unlawful, and otherwise approved by a second head', async () => {
   const page = await site.openAs('杨立新', `/console/catalogue?q=${encodeURIComponent('高龄津贴')}`, { size: 'console' })
   const book = await bookFrom(page, '导出 Excel')
   await page.getByRole('button', { name: '从 Excel 导入' }).click()
@@ -98,7 +101,7 @@ test('the province amends an item in Excel: what is unlawful is refused, and a s
   expect(await other.getByText(/承诺时限由/).innerText()).toContain('改为“5个工作日”')
 })
 
-test('a head fills the empty sheet with past cases, mends the row that comes back, finds the case and takes it back', async () => {
+test('an agency head imports past cases, corrects a failed row, finds the case and undoes the import', async () => {
   const page = await site.openAs('马国栋', '/console/past', { size: 'console' })
   const importFile = async (filled: exceljs.Workbook, name: string) => {
     await handIn(page, filled, name)

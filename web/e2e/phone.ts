@@ -1,11 +1,11 @@
-/** Phones of a story that lasts for days. Each has a clock of its own, which may be wrong, and is in range or out of it. */
+/** Simulated phones for multi-day tests. Each has its own clock, which may be wrong, and can go offline. */
 import type { BrowserContext, Page } from 'playwright-core'
 import { expect } from 'vitest'
 import type { TestSite } from './testSite.ts'
 
 export const dayMilliseconds = 86_400_000
 
-/** Calls the platform as the person of this page does. */
+/** Calls the API as the user who is signed in on this page. */
 export const ask = <Answer = Record<string, unknown>>(page: Page, method: string, path: string, body?: object): Promise<Answer> =>
   page.evaluate(
     async ([how, where, what]) => {
@@ -21,14 +21,14 @@ export const ask = <Answer = Record<string, unknown>>(page: Page, method: string
     [method, path, body] as const,
   )
 
-/** What can be read of a row in the phone's store: its key, the id where it has one, and its value as text. */
+/** A row of the phone's IndexedDB: its key, its ID if it has one, and its value as text. */
 interface Row {
   key: string
   id: string | undefined
   text: string
 }
 
-/** Everything in one part of the phone's store, as it stands there. */
+/** Reads all rows of an IndexedDB object store without decrypting them. */
 export const inStore = (page: Page, store: 'shelf' | 'outbox'): Promise<Row[]> =>
   page.evaluate(async (name) => {
     const done = <Result>(request: IDBRequest<Result>) =>
@@ -49,11 +49,11 @@ export const inStore = (page: Page, store: 'shelf' | 'outbox'): Promise<Row[]> =
   }, store)
 
 export interface PhoneOf {
-  /** The number its owner signs in with. */
+  /** The phone number used to sign in. */
   number: string
   /** Milliseconds by which its clock is ahead. */
   ahead: number
-  /** When the story begins, milliseconds since 1970. */
+  /** The scenario's start time, in epoch milliseconds. */
   at: number
 }
 
@@ -62,7 +62,7 @@ export class Phone {
   readonly #context: BrowserContext
   readonly #ahead: number
   #page: Page
-  /** From the platform's time to the time of the story. */
+  /** Scenario time minus server time, in milliseconds. */
   #shift: number
 
   private constructor(url: string, page: Page, { ahead, at }: PhoneOf) {
@@ -73,7 +73,7 @@ export class Phone {
     this.#shift = at - Date.now()
   }
 
-  /** A new phone, in range; its owner signs in with number and code. */
+  /** Creates an online phone and signs in with an SMS code. */
   static async open({ browser, url }: Pick<TestSite, 'browser' | 'url'>, of: PhoneOf): Promise<Phone> {
     const context = await browser.newContext({
       viewport: { width: 360, height: 780 },
@@ -102,7 +102,7 @@ export class Phone {
     await this.#page.goto(`${this.#url}${path}`)
   }
 
-  /** The app itself, this gathering and the key for packages are on the phone. */
+  /** Waits until the phone has cached the app, this gathering and the key for offline packages. */
   async isReady(gatheringId: string): Promise<void> {
     await this.#page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined))
     await this.go('/carry')
@@ -115,12 +115,15 @@ export class Phone {
     await expect.poll(has, { timeout: 60_000, interval: 1000 }).toBe(true)
   }
 
-  /** Ids of what is written down here and not known to have arrived. */
+  /** Returns the IDs of commands that the server has not acknowledged. */
   async outbox(): Promise<string[]> {
     return (await inStore(this.#page, 'outbox')).flatMap(({ id }) => id ?? [])
   }
 
-  /** Days pass. @param moment when the story goes on, milliseconds since 1970 */
+  /**
+   * Fast-forwards the phone's clock.
+   * @param moment the new scenario time, in epoch milliseconds
+   */
   async wait(moment: number): Promise<void> {
     const shown = await this.#page.evaluate(() => Date.now())
     this.#shift = moment - Date.now()
@@ -132,19 +135,22 @@ export class Phone {
     await this.#context.setOffline(true)
   }
 
-  /** @param lost the answer to the first act is lost on the way */
+  /**
+   * Reconnects the phone.
+   * @param lost whether to drop the response to the first command
+   */
   async comeBack({ lost = false }: { lost?: boolean } = {}): Promise<void> {
     await this.#hear(lost)
     await this.#context.setOffline(false)
-    // A page that was opened out of range is not told by this browser.
+    // This browser fires no `online` event on a page that was opened offline.
     await this.#page.evaluate(() => void window.dispatchEvent(new Event('online')))
   }
 
-  /** What this phone hears of the platform's clock is the time of the story. */
+  /** Rewrites the `Date` header of API responses to the scenario time. */
   async #hear(lost = false): Promise<void> {
     let losing = lost
     await this.#context.route('**/api/**', async (route) => {
-      // The line on which calls ring never ends, and tells no time.
+      // The event stream for incoming calls never ends and is not used for clock sync.
       if (route.request().resourceType() === 'eventsource') return route.continue()
       try {
         const answer = await route.fetch()
@@ -155,12 +161,12 @@ export class Phone {
         const date = new Date(Date.now() + this.#shift).toUTCString()
         await route.fulfill({ response: answer, headers: { ...answer.headers(), date } })
       } catch {
-        // The page has been left meanwhile: nobody waits for the answer.
+        // The page has navigated away and no longer needs the response.
       }
     })
   }
 
-  /** The page dies without a word, as when the system needs the memory; then the app is opened again. */
+  /** Crashes the page, as when the OS reclaims memory, and reopens the app. */
   async kill(path: string): Promise<void> {
     const died = this.#page.waitForEvent('crash')
     const session = await this.#context.newCDPSession(this.#page)

@@ -1,8 +1,8 @@
 /**
- * The security administrator on the console: finds a place, gives somebody a post that takes two people, and ends it again. The town sees the same
- * posts on the page of the organisation.
+ * The security administrator finds an organisation, grants a post that needs a second approver, and ends it. The organisation's page lists
+ * the same posts.
  *
- * Seen to fail: with a post of the town given by one person alone.
+ * The test was confirmed to fail when one person alone can grant a township post.
  */
 import pg from 'pg'
 import type { Page } from 'playwright-core'
@@ -19,7 +19,7 @@ afterAll(() => site.close())
 const rows = (page: Page) => page.locator('.rows tbody tr')
 const record = (page: Page) => page.locator('.beside-record')
 
-/** So that whoever acts next has to prove once more who they are. */
+/** Ages all sessions so that the next sensitive action requires re-authentication. */
 async function letProofsAge(): Promise<void> {
   const owner = new pg.Client({ connectionString: site.databaseUrl })
   await owner.connect()
@@ -34,7 +34,7 @@ async function prove(page: Page): Promise<void> {
   await page.locator('.proof [type=submit]').click()
 }
 
-test('a post with reach is given by two people and ended by one, who sees first what it means', { timeout: 300_000 }, async () => {
+test('a wide-scope post is granted by two people and ended by one after a preview', { timeout: 300_000 }, async () => {
   const page = await site.openAs('孙静', '/console', { size: 'console' })
   await page.getByRole('region', { name: '等您办的' }).waitFor()
   await settled(page)
@@ -62,7 +62,7 @@ test('a post with reach is given by two people and ended by one, who sees first 
   await record(page).getByRole('link', { name: '看办到哪一步' }).click()
   await page.getByText('等人同意').first().waitFor()
 
-  // What waits for the second person is the first thing they see, with its button.
+  // The second approver sees the pending request on the home page.
   const second = await site.openAs('杨志强', '/console', { size: 'console' })
   await second.getByRole('region', { name: '等您办的' }).locator('a[href="/console/me/agreements"]').click()
   await second.getByText(/请普秀英（197\*{4}0001[^）]*）担任/).waitFor()
@@ -88,7 +88,7 @@ test('a post with reach is given by two people and ended by one, who sees first 
   await page.getByText('这个号码没有岗位').waitFor()
 })
 
-test('whoever looks after an organisation sees its posts on its page', { timeout: 300_000 }, async () => {
+test("an officer sees the organisation's posts on its page", { timeout: 300_000 }, async () => {
   const page = await site.openAs('李阿普', '/console', { size: 'console' })
   await toPage(page, '概况')
   const part = page.getByRole('region', { name: '岗位', exact: true })
@@ -104,7 +104,7 @@ test('whoever looks after an organisation sees its posts on its page', { timeout
   await expect.poll(() => part.getByRole('cell', { name: '支部记录人' }).count()).toBe(0)
 })
 
-test('the page in the dark and in a narrow window', { timeout: 300_000 }, async () => {
+test('the posts page works in the dark theme and in a narrow window', { timeout: 300_000 }, async () => {
   const dark = await site.openAs('孙静', '/console/posts', { size: 'console', theme: 'dark' })
   await rows(dark).filter({ hasText: '吴凯' }).click()
   await record(dark).getByRole('button', { name: '结束…' }).click()
@@ -120,8 +120,8 @@ test('the page in the dark and in a narrow window', { timeout: 300_000 }, async 
   await saveScreenshot(narrow, 'console-posts-narrow')
 })
 
-// Was: nobody could be moved; the branch went on naming who had left; the elected secretary had no post, was told nothing, and nobody was asked for it.
-test('the secretary goes to another branch, and the next one has the office with three touches', { timeout: 300_000 }, async () => {
+// Regression checks: a member can be transferred, the branch stops listing him, and the new secretary's post is requested and announced.
+test('after the secretary transfers out, the successor receives the post in three steps', { timeout: 300_000 }, async () => {
   const branch = demoId('branch', '隔界村')
   const phone = await site.openAs('盘文亮', '/', { size: 'phone' })
   await phone.getByText('隔界村党支部').first().waitFor()
@@ -162,8 +162,7 @@ test('the secretary goes to another branch, and the next one has the office with
   await guard.getByRole('button', { name: '同意并办理' }).click()
   await guard.getByText('没有等您同意的事').waitFor()
 
-  // Their phone begins in the new office, with the first step as a button.
-  // Was: an app that stayed open went on in the old post, and after a merger showed the old branch.
+  // An app that is already open switches to the new post and offers its first step, without a reload.
   await phone.getByRole('link', { name: '支部', exact: true }).click()
   await phone.getByRole('link', { name: '今天', exact: true }).click()
   await phone.getByText('您担任隔界村党支部的支部书记').first().waitFor()

@@ -1,7 +1,8 @@
 /**
- * Reminders reach a person of 65: in elder mode every target of the pages they need is at least 56 px high at 320 px, home and notices are
- * read aloud, and what wakes the phone says only that there is something.
- * Seen to fail: with a link of 44 px among the meetings, with a number that could not be read on its button, and with the push not shown.
+ * Reminders for older users. In large-text mode at 320 px, every tap target on their pages is at least 56 px. Text can be read aloud, and a
+ * push notification reveals no details.
+ *
+ * The test was confirmed to fail with a 44 px link, an unreadable number on a button, and a push that is not shown.
  */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -13,7 +14,7 @@ beforeAll(async () => {
 })
 afterAll(() => site.close())
 
-/** What can be pressed and is smaller than a finger that is not sure; a switch counts with its label. */
+/** Lists tap targets smaller than 56 px. A switch is measured together with its label. */
 const tooSmall = (page: Page) =>
   page.evaluate(() => {
     const targets = [...document.querySelectorAll('.page :is(a:not(.cover), button, input, select, textarea, summary)')]
@@ -30,12 +31,12 @@ async function go(page: Page, path: string): Promise<void> {
   await settled(page)
 }
 
-test('a secretary of 65 is told, reads large or listens, and finds whom to ring', async () => {
+test('an older secretary gets large targets, read-aloud, a call list and push notifications', async () => {
   const page = await site.openAs('李阿普', '/')
   await page.locator('.tabs').waitFor()
   await page.evaluate(() => localStorage.setItem('yigongli.elder', 'yes'))
   await page.setViewportSize({ width: 320, height: 720 })
-  // The voice of the device, written down instead of heard.
+  // Record speech instead of playing it.
   await page.addInitScript(() => {
     const spoken: string[] = []
     Object.assign(window, { spoken })
@@ -60,8 +61,8 @@ test('a secretary of 65 is told, reads large or listens, and finds whom to ring'
   expect(await a11yViolations(page)).toEqual([])
   await saveScreenshot(page, 'reminders-ring-elder-320')
 
-  // Pushed as the browser's push service would: the worker shows that there is something, and no more. A browser without a desktop shows
-  // no notifications, so what it is asked to show is written down.
+  // Deliver a push message as the push service would. The service worker shows only a generic text. A headless browser displays no
+  // notifications, so record the calls instead.
   await page.evaluate(async () => void (await navigator.serviceWorker.ready))
   const session = await page.context().newCDPSession(page)
   const found = new Promise<string>((resolve) => {

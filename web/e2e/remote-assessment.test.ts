@@ -1,6 +1,6 @@
 /**
- * Story 3, the highway bureau's year end in one run: the scheme, six panels, sixteen sessions in one working day, results, an appeal, a rectification, the
- * secretaries' reports, the archive. The chapters are in assessment/; the clock is moved on from session to session.
+ * The highway bureau's year-end assessment (story 3): the scheme, six panels, sixteen sessions in one working day, results, an appeal, a
+ * rectification, the secretaries' reports and the archive. The steps are in assessment/. The clock advances between sessions.
  */
 import { expect, onTestFinished, test } from 'vitest'
 import { getGrant, getRoomRecord } from '#contract/core/rooms'
@@ -24,7 +24,7 @@ const minute = 60_000
 
 type Unit = Awaited<ReturnType<typeof readPanels>>['units'][number]
 
-/** A session with its people, newly signed in. */
+/** Signs in the participants of a session. */
 async function castOf(stage: Stage, { unitId, sessionId, seats }: Unit) {
   const experts = await Promise.all(seats.map(({ accountId }) => holderOf(stage, 'EXPERT', accountId)))
   const [chair = expect.unreachable('no panel')] = experts
@@ -32,7 +32,7 @@ async function castOf(stage: Stage, { unitId, sessionId, seats }: Unit) {
 }
 type Cast = Awaited<ReturnType<typeof castOf>>
 
-/** Panel and secretary come into the video without a browser, and each hears and sees all the others. */
+/** Joins the panel and the secretary to the video room without browsers, and waits until each receives audio and video from all others. */
 async function sitLightly(stage: Stage, { at, experts, secretary }: Cast) {
   const join = async (person: Person) => joinLightly(stage.faces.url, (await (await enter(person, at.sessionId)).do(getGrant)).grant)
   const clients = await Promise.all([...experts, secretary].map(join))
@@ -41,7 +41,10 @@ async function sitLightly(stage: Stage, { at, experts, secretary }: Cast) {
   return clients
 }
 
-/** Its time is over: marks, calibration, the chair's last word. @param n which session it is, so that units differ */
+/**
+ * Ends the session, submits all marks and settles them.
+ * @param n the session's index, used to vary the marks
+ */
 async function finish({ at, chair, experts }: Cast, n: number): Promise<void> {
   await takeSessionStep(chair, at, 'END')
   for (const [place, expert] of experts.entries())
@@ -49,7 +52,7 @@ async function finish({ at, chair, experts }: Cast, n: number): Promise<void> {
   await settleMarks(experts, at)
 }
 
-/** The first four begin together: one in two browsers with cameras, three beside it with light clients. */
+/** Runs the first four sessions in parallel: one in two browser pages with cameras, and three with lightweight clients. */
 async function holdFirst(stage: Stage, office: Person, params: OfAssessment, [live = expect.unreachable('no session'), ...beside]: Cast[]) {
   for (const { chair, at } of beside) await takeSessionStep(chair, at, 'BEGIN')
   await watchDesk(stage, office, params)
@@ -67,7 +70,7 @@ test('the highway bureau assesses its 16 prefectures in one working day', { time
   const stage = await openStage({ cameras: true })
   onTestFinished(() => stage.close())
   const year = Number(stage.today().slice(0, 4))
-  // Before its first quarter has ended a year has nothing to be assessed by.
+  // A year has no data to assess until its first quarter has ended.
   if (stage.today() < `${year}-04-20`) await stage.passTo(`${year}-04-20`)
   const signedIn = () => stage.named('赵建军', 'COMMITTEE_ADMIN')
   const secretaryOf = (unitId: string) => holderOf(stage, 'BRANCH_SECRETARY', unitId)

@@ -1,6 +1,6 @@
 /**
- * The year's review of 隔界村: the secretary opens it on the phone, members write and put sealed ballots in the box, the recorder enters the
- * votes on paper by keyboard, the box is counted once, and last year's letter is read by the member and printed for a member without a phone.
+ * The annual member review in 隔界村. The secretary opens it on the phone, members write self-assessments and cast encrypted ballots, and
+ * the recorder enters paper votes by keyboard. Ballots are counted once. Last year's feedback letter is read on a phone and printed.
  */
 import { readdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -26,10 +26,10 @@ async function go(page: Page, path: string): Promise<void> {
 }
 const tooWide = (page: Page) => page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth)
 
-/** What was pressed is gone, and the focus is where one goes on. Seen to fail: it was nowhere. */
+/** Checks that focus stays in the main area after the pressed button disappears. */
 const goesOn = (page: Page) => expect.poll(() => page.evaluate(() => document.activeElement?.closest('main') !== null)).toBe(true)
 
-/** Gives everybody the same grade and casts. */
+/** Gives every member the same grade and casts the ballot. */
 async function vote(page: Page): Promise<void> {
   await go(page, '/reviews/ballot')
   for (const choice of await page.getByRole('radio', { name: '合格', exact: true }).all()) await choice.check({ force: true })
@@ -39,14 +39,14 @@ async function vote(page: Page): Promise<void> {
   await page.getByText('已投，谁也查不出是哪张').waitFor()
 }
 
-/** The box is gone, as after a power cut. */
+/** Deletes the ballot box, as a power cut would. */
 async function loseBox(): Promise<void> {
   const memory = site.app.services.memoryDir
   for (const name of await readdir(memory, { recursive: true }))
     if (/^yigongli-[\w-]+\/.{36}-\d{4}$/.test(name)) await rm(join(memory, name))
 }
 
-test('a member promises something, says how it goes and closes it, each with one press and one page', async () => {
+test('a member creates, updates and closes a pledge, each on a single page', async () => {
   const page = await site.openAs(patrolling, '/')
   await go(page, '/reviews')
   await saveScreenshot(page, 'promises-mine')
@@ -82,7 +82,7 @@ test('a branch reviews its members', { timeout: 240_000 }, async () => {
     await site.openAs(patrolling, '/', { theme: 'dark' }),
   ]
 
-  // Before: the member sees last year's letter, what is promised and what is to come; nothing is asked yet.
+  // Before the review opens, the member sees last year's letter, pledges and upcoming steps, but has no task.
   await go(member, '/reviews')
   await member.getByText('支部开始评议后可以投').waitFor()
   expect(await a11yViolations(member)).toEqual([])
@@ -95,11 +95,11 @@ test('a branch reviews its members', { timeout: 240_000 }, async () => {
   expect(await a11yViolations(member)).toEqual([])
   await saveScreenshot(member, 'reviews-letter-dark')
 
-  // The secretary opens the ratings on the phone.
+  // The secretary opens the review on the phone.
   await go(chief, '/reviews/branch')
   expect(await a11yViolations(chief)).toEqual([])
   await saveScreenshot(chief, 'reviews-branch')
-  // On a slow line a tick shows before its answer is there; the next step waits for that.
+  // On a slow connection, the switch updates before the response arrives. The next step must wait for the response.
   await chief.route('**/preparation', async (route) => {
     const response = await route.fetch()
     await pause(800)
@@ -111,7 +111,7 @@ test('a branch reviews its members', { timeout: 240_000 }, async () => {
   await chief.getByRole('button', { name: '截止并计票' }).waitFor()
   await goesOn(chief)
 
-  // 今天 asks the member to write about himself and to vote. What is half written is still there when he comes back to it.
+  // 今天 asks the member to write a self-assessment and to vote. His draft is restored when he returns.
   await go(member, '/')
   await member.getByRole('link', { name: '去投票' }).waitFor()
   expect(await a11yViolations(member)).toEqual([])
@@ -133,7 +133,7 @@ test('a branch reviews its members', { timeout: 240_000 }, async () => {
   await go(member, '/')
   for (const name of ['写自评', '去投票']) expect(await member.getByRole('link', { name }).count(), name).toBe(0)
 
-  // The box is lost; whoever opens the app again hands in their ballot again without knowing, and without saying who they are.
+  // After the ballot box is lost, each phone resends its ballot automatically and anonymously when the app opens.
   await member.goto('about:blank')
   await loseBox()
   for (const page of [keeper, chief]) {
@@ -149,7 +149,7 @@ test('a branch reviews its members', { timeout: 240_000 }, async () => {
   await saveScreenshot(chief, 'reviews-branch-missing')
   await go(member, '/')
 
-  // The pages of the branch, large, at 320 px.
+  // Check the branch pages in large-text mode at 320 px.
   await keeper.evaluate(() => localStorage.setItem('yigongli.elder', 'yes'))
   await keeper.setViewportSize({ width: 320, height: 780 })
   for (const path of ['/reviews', '/reviews/branch', '/reviews/branch/talks', '/reviews/rectifications', '/reviews/promises']) {
@@ -159,7 +159,7 @@ test('a branch reviews its members', { timeout: 240_000 }, async () => {
     await saveScreenshot(keeper, `reviews-elder${path.replaceAll('/', '-')}`)
   }
 
-  // On the console the recorder enters the votes on paper with the keyboard alone, and the secretary counts.
+  // In the console, the recorder enters paper votes by keyboard, and the secretary starts the count.
   const desk = await site.openAs(recorder, '/console', { size: 'console' })
   await toPage(desk, '民主评议')
   await settled(desk)
@@ -182,7 +182,7 @@ test('a branch reviews its members', { timeout: 240_000 }, async () => {
   await office.getByRole('button', { name: '截止并计票' }).click()
   await office.getByText('截止后不能再投票').waitFor()
   await office.getByRole('button', { name: '截止并计票' }).click()
-  // Three ballots would tell who wrote what.
+  // With only three ballots, voters could be identified.
   await office.getByText(/不足5张/).waitFor()
   await saveScreenshot(office, 'reviews-console-too-few')
   await office.getByRole('button', { name: '作废手机票，改用纸质票' }).click()
@@ -192,7 +192,7 @@ test('a branch reviews its members', { timeout: 240_000 }, async () => {
   await office.getByText(/“优秀”一般不超过三分之一/).waitFor()
   await goesOn(office)
 
-  // His ballot went with them, and his phone says so.
+  // The member's phone tells him that his ballot was voided.
   await go(member, '/reviews')
   await member.getByText('手机票已全部作废').waitFor()
   await go(member, '/')
@@ -205,7 +205,7 @@ test('a branch reviews its members', { timeout: 240_000 }, async () => {
   await chief.getByRole('link', { name: '写意见' }).waitFor()
   await saveScreenshot(chief, 'reviews-turns-secretary')
 
-  // One opinion, on the same page; the paper opens with a purpose.
+  // The secretary writes an opinion on the same page. Opening the self-assessment records a purpose.
   await office.getByRole('grid', { name: '参加评议的党员' }).locator('tbody tr', { hasText: patrolling }).click()
   await office.getByRole('button', { name: '打开自评和意见' }).click()
   await office.getByText('护边没有缺过班').waitFor()
@@ -216,7 +216,7 @@ test('a branch reviews its members', { timeout: 240_000 }, async () => {
   await office.getByRole('button', { name: '存下', exact: true }).click()
   await office.getByText('已写，封存').waitFor()
 
-  // Last year's letter, as it is printed; and the list of what is put right.
+  // Check the print views of last year's letter and of the rectification list.
   const last = String(new Date().getFullYear() - 1)
   await office.getByLabel('哪一年的评议').selectOption(last)
   await office.getByRole('grid', { name: '参加评议的党员' }).locator('tbody tr', { hasText: patrolling }).click()
@@ -232,7 +232,7 @@ test('a branch reviews its members', { timeout: 240_000 }, async () => {
   await office.emulateMedia({ media: 'print' })
   await saveScreenshot(office, 'reviews-print-list')
 
-  // The member sees that his papers were opened, by whom and for what.
+  // The member sees who opened his documents and why.
   await go(member, '/me/looked-at')
   await member.getByText('写评定意见').first().waitFor()
 })

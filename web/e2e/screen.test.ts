@@ -1,6 +1,6 @@
 /**
- * The screen of a command centre: the way down to one record and up again by keys alone, every figure opened, a number that moves
- * as soon as a branch confirms, the states in which there is nothing to show, and standing there for days.
+ * The command centre screen: keyboard drill-down to a record and back, figure details, live updates, empty and error states, and running
+ * for days.
  */
 import type { CDPSession, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest'
@@ -17,7 +17,7 @@ import { a11yViolations, type TestSite, saveScreenshot, createTestSite } from '.
 
 const viewer = '王海燕'
 
-// A story walks through many pages; on a busy machine each takes seconds.
+// Each test visits many pages, which take seconds to load on a busy machine.
 vi.setConfig({ testTimeout: 240_000 })
 
 let site: TestSite
@@ -32,7 +32,7 @@ afterEach(async () => {
   for (const page of open.splice(0)) await page.close()
 })
 
-/** A screen where the viewer has signed in; one device for all tests, since nobody may sign in without end. */
+/** Opens the screen as the viewer. All tests share one browser context because sign-ins are rate-limited. */
 async function openScreen(theme: 'light' | 'dark' = 'dark', path = '/screen'): Promise<Page> {
   desk ??= await site.openAs(viewer, '/screen', { size: 'screen', theme: 'dark' })
   await desk.evaluate((to) => {
@@ -49,7 +49,7 @@ async function openScreen(theme: 'light' | 'dark' = 'dark', path = '/screen'): P
 const heading = (page: Page) => page.locator('h1').textContent()
 const atHeading = (page: Page, name: string) => page.locator('h1', { hasText: name }).waitFor()
 
-/** Steers by arrow keys until the focus stands on the link. */
+/** Presses arrow keys until the link has focus. */
 async function steerTo(page: Page, link: string): Promise<void> {
   for (let step = 0; step < 60; step += 1) {
     const key = await page.evaluate((selector) => {
@@ -70,10 +70,10 @@ async function steerTo(page: Page, link: string): Promise<void> {
   expect(await page.evaluate((selector) => document.activeElement?.matches(selector), link), `the focus reaches ${link}`).toBe(true)
 }
 
-/** Somebody who may read the records of the whole province. */
+/** Signs in a user who may read the records of the whole province. */
 const department = async () => signInAs(site.app, { role: 'ORG_DEPARTMENT', node: await nodeOf(demoId('committee', '530000000000')) })
 
-/** The branch of the first story and those who work there. */
+/** Returns the 隔界村 branch with a signed-in recorder and secretary. */
 async function borderVillage(): Promise<{ branch: Node; recorder: Person; secretary: Person }> {
   const { items } = await (await department()).call(searchOrganisations, { query: { q: '隔界村党支部', limit: 5 } })
   const branch = await nodeOf(items[0]?.id ?? '')
@@ -84,7 +84,7 @@ async function borderVillage(): Promise<{ branch: Node; recorder: Person; secret
   }
 }
 
-/** The first of these gatherings at which somebody was away, and who; which one that is depends on the day the demo was made. */
+/** Finds the first gathering with absentees, and their names. The result depends on the day the demo was seeded. */
 async function someoneAway(organisationId: string, gatheringIds: readonly string[]): Promise<{ gatheringId: string; away: string[] }> {
   const reader = await department()
   for (const gatheringId of gatheringIds) {
@@ -101,7 +101,7 @@ async function nodeOf(id: string): Promise<Node> {
   return node
 }
 
-/** A theme day with a party lecture, held an hour ago and recorded: only the second person's word is missing. */
+/** Creates a party lecture that has just ended and is recorded but not confirmed. */
 async function recordedGathering(branch: Node, recorder: Person) {
   const gatheringId = crypto.randomUUID()
   const params = { organisationId: branch.id, gatheringId }
@@ -129,8 +129,8 @@ async function recordedGathering(branch: Node, recorder: Person) {
   return { params, title: recorded.title, present: rows.length, version: recorded.version }
 }
 
-describe('the way down', () => {
-  test('from the province to one record and back, by keys alone', async () => {
+describe('drill-down', () => {
+  test('goes from the province to one record and back by keyboard', async () => {
     const page = await openScreen()
     await page.locator('.tiles-map [data-area]').nth(15).waitFor()
     expect(await page.locator('.tiles-map > [data-area]').count(), 'sixteen prefectures where they lie').toBe(16)
@@ -187,7 +187,7 @@ describe('the way down', () => {
     expect(new URL(page.url()).pathname, 'at the top Esc stays').toMatch(/^\/screen/)
   })
 
-  test('every figure opens into definition, arithmetic, scope, source, freshness and rows', async () => {
+  test('every figure opens a panel with its definition, calculation, scope, source, freshness and rows', async () => {
     const page = await openScreen('light')
     await page.getByTestId('counter-duties').waitFor()
     await saveScreenshot(page, 'screen-province-light')
@@ -223,7 +223,7 @@ describe('the way down', () => {
     await saveScreenshot(page, 'screen-gatherings-open-dark')
   })
 
-  test('organisations stand in the order of their areas, whatever their numbers', async () => {
+  test('organisations are sorted by area, never by value', async () => {
     const page = await openScreen()
     await page.getByTestId('fact-members').click()
     await page.locator('.opening-rows tbody tr').nth(15).waitFor()
@@ -241,7 +241,7 @@ describe('the way down', () => {
 })
 
 describe('治理和服务', () => {
-  test('the second board by keys: both trees and reports of the province, a figure opened, and a report that arrives', async () => {
+  test('the governance board works by keyboard, counts a new report and lists the rows behind a figure', async () => {
     const page = await openScreen()
     await page.getByRole('link', { name: '组织生活', exact: true }).focus()
     await page.keyboard.press('ArrowRight')
@@ -264,7 +264,7 @@ describe('治理和服务', () => {
     await page.locator('.governance .tiles-map').waitFor()
   })
 
-  test('the head of a county comes to it at once, and finds the same figure on 今天', async () => {
+  test('a county head starts on this board and sees the same figure on 今天', async () => {
     const page = await site.openAs('段永平', '/screen', { size: 'screen', theme: 'dark' })
     open.push(page)
     const inHand = await page.getByRole('button', { name: /^指挥和值班 在办/ }).textContent()
@@ -279,8 +279,8 @@ describe('治理和服务', () => {
   })
 })
 
-describe('what just happened', () => {
-  test('a confirmed gathering moves the number, marks its prefecture and can be opened', async () => {
+describe('live updates', () => {
+  test('a confirmed gathering updates the counter, highlights its prefecture and can be opened', async () => {
     const { branch, recorder, secretary } = await borderVillage()
     const { params, title, version } = await recordedGathering(branch, recorder)
     const page = await openScreen()
@@ -315,7 +315,7 @@ describe('what just happened', () => {
     expect(await page.getByTestId('record').textContent()).toContain('已确认')
   })
 
-  test('standing for days: the stream comes back by itself and the memory does not grow', async () => {
+  test('over a long run, the stream reconnects automatically and memory does not grow', async () => {
     const { branch, secretary } = await borderVillage()
     const page = await openScreen()
     await page.locator('.just li').first().waitFor()
@@ -351,8 +351,8 @@ async function weigh(devtools: CDPSession): Promise<{ megabytes: number; nodes: 
   return { megabytes: usedSize / 2 ** 20, nodes, listeners: jsEventListeners }
 }
 
-describe('when there is nothing to show', () => {
-  test('a post without overview is told which posts have one', async () => {
+describe('empty and error states', () => {
+  test('a post without overview access sees which posts have it', async () => {
     const page = await site.openAs('孙静', '/screen', { size: 'screen', theme: 'dark' })
     await page.locator('[data-state="no-post"]').waitFor()
     expect(await a11yViolations(page)).toEqual([])
@@ -361,7 +361,7 @@ describe('when there is nothing to show', () => {
     await page.getByRole('heading', { name: '登录' }).waitFor()
   })
 
-  test('an organisation that is not there: a sentence, and the way to the start', async () => {
+  test('an unknown organisation shows an error, and Esc returns to the start', async () => {
     const page = await openScreen('dark', `/screen/o/${crypto.randomUUID()}`)
     await page.locator('[data-state="error"]').waitFor()
     expect(await a11yViolations(page)).toEqual([])
@@ -372,7 +372,7 @@ describe('when there is nothing to show', () => {
     await page.locator('.tiles-map').waitFor()
   })
 
-  test('a township without branches says what will appear', async () => {
+  test('a township without branches shows an empty state', async () => {
     const page = await openScreen()
     // The first county of a prefecture has branches in the demo, the last one has none.
     for (const below of [0, -1, -1]) {
@@ -386,7 +386,7 @@ describe('when there is nothing to show', () => {
     await saveScreenshot(page, 'screen-empty-dark')
   })
 
-  test('while it is being read, and when the network goes and comes back', async () => {
+  test('shows the loading and offline states, and recovers on reconnection', async () => {
     const page = await openScreen()
     await page.getByTestId('counter-duties').waitFor()
     let slow = true
@@ -414,8 +414,8 @@ describe('when there is nothing to show', () => {
   })
 })
 
-describe('on every wall', () => {
-  test('a command centre, a lobby standing upright, a small projector: nothing runs over the edge', async () => {
+describe('display sizes and language', () => {
+  test('nothing overflows on a 4K display, a portrait display or a small projector', async () => {
     const page = await openScreen()
     for (const [name, width, height] of [
       ['4k', 3840, 2160],
@@ -433,7 +433,7 @@ describe('on every wall', () => {
     }
   })
 
-  test('at 200 % zoom, and in a window as narrow as a phone, everything is there in one column', async () => {
+  test('all parts stay visible at 200% zoom and at phone width', async () => {
     const page = await openScreen()
     for (const width of [960, 320]) {
       await page.setViewportSize({ width, height: 540 })
@@ -448,7 +448,7 @@ describe('on every wall', () => {
     await saveScreenshot(page, 'screen-zoom-dark')
   })
 
-  test('in English', async () => {
+  test('the screen can be switched to English', async () => {
     const page = await openScreen('light')
     await page.getByRole('button', { name: 'English' }).click()
     await page.getByText('Duties met').first().waitFor()

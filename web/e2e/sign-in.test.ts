@@ -1,4 +1,4 @@
-/** Signing in, on all three faces: by code, by one tap in the demo, and what is said when it goes wrong. */
+/** The sign-in page of all three apps: SMS code, demo users and error messages. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { a11yViolations, type TestSite, saveScreenshot, createTestSite } from './testSite.ts'
 
@@ -12,7 +12,7 @@ test.each([
   ['phone', '/', 'light'],
   ['console', '/console', 'light'],
   ['screen', '/screen', 'dark'],
-] as const)('the sign-in page of the %s has no barrier', async (size, path, theme) => {
+] as const)('the %s sign-in page has no accessibility violations', async (size, path, theme) => {
   const page = await site.open(path, { size, theme })
   await page.getByRole('heading', { name: '登录' }).waitFor()
   await page.locator('.sign-in-demo button').first().waitFor()
@@ -20,15 +20,15 @@ test.each([
   await saveScreenshot(page, `sign-in-${size}-${theme}`)
 })
 
-test('a number that is none is refused at its field', async () => {
+test('an invalid phone number shows a validation error', async () => {
   const page = await site.open('/')
   await page.getByLabel('手机号').fill('123')
   await page.getByRole('button', { name: '获取验证码' }).click()
   expect(await page.getByRole('alert').textContent()).toContain('11 位手机号')
 })
 
-// Was: the refusal of the password still stood under the fresh code, before anything was tried.
-test('who forgot the password is told what to do, and begins anew with a code', async () => {
+// Regression: the password error stayed visible after the user requested a code.
+test('a user who forgot the password can switch to a code, which clears the error', async () => {
   const page = await site.open('/')
   await page.getByLabel('手机号').fill('19900000001')
   await page.getByRole('button', { name: '用密码登录' }).click()
@@ -42,7 +42,7 @@ test('who forgot the password is told what to do, and begins anew with a code', 
   expect(await page.getByRole('alert').count()).toBe(0)
 })
 
-test('without a network the page says what is safe', async () => {
+test('requesting a code offline shows a connection error', async () => {
   const page = await site.open('/')
   await page.getByLabel('手机号').fill('19900000001')
   await page.context().setOffline(true)

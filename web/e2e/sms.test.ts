@@ -84,7 +84,7 @@ test('a branch’s slips are printed ten to a sheet, and a reset waits for a sec
   expect(sheets).toBe(Math.ceil(slips / 10))
 })
 
-test('the fixed address of a text message says when a code is wrong', async () => {
+test('the SMS lookup page rejects a wrong code', async () => {
   const page = await site.open('/c')
   await page.getByLabel('收到短信的手机号').fill('19800000079')
   await page.getByLabel('查询码').fill('ABC234')

@@ -1,6 +1,7 @@
 /**
- * Story 4: a resident of 彝人古镇社区 photographs dumped rubbish without a signal and without an account, and has the last word. Everybody else finds it on
- * 今天. Her photo is drawn here: a magenta patch stands for a passer-by, and the camera has written its name and place into it.
+ * A resident of 彝人古镇社区 reports dumped rubbish offline and without an account, and decides when it is solved (story 4). All staff find
+ * their tasks on 今天. The photo is generated: a magenta patch represents a passer-by, and the EXIF data holds a camera name and a
+ * location.
  */
 import type { Page } from 'playwright-core'
 import sharp from 'sharp'
@@ -50,7 +51,7 @@ async function signal(page: Page, is: boolean): Promise<void> {
   if (is) await page.evaluate(() => void window.dispatchEvent(new Event('online')))
 }
 
-/** How many things lie in the phone's store for reports. */
+/** Counts the entries in the phone's offline store for reports. */
 const keptJobs = (page: Page) =>
   page.evaluate(async () => {
     const done = <T>(request: IDBRequest<T>) =>
@@ -66,8 +67,8 @@ async function fromToday(who: string, stands: string): Promise<Page> {
   return page
 }
 
-test('from a photo without a signal, by way of the wrong unit and half a job, to “solved”', { timeout: 300_000 }, async () => {
-  // Everything that leaves her phone for a report, as the server receives it.
+test('an offline photo report is solved after a wrong assignment and an incomplete fix', { timeout: 300_000 }, async () => {
+  // Capture every report request as the server receives it.
   const received: { head: string; body: Buffer[] }[] = []
   site.app.http.server.on('request', (request) => {
     if (request.url?.startsWith('/api/report') !== true) return
@@ -157,7 +158,7 @@ test('from a photo without a signal, by way of the wrong unit and half a job, to
   await press(phone, '解决了')
   await phone.getByRole('radio', { name: '基本满意' }).check()
   await press(phone, '发送')
-  // One in twenty is drawn for a check.
+  // One report in twenty is sampled for a second check.
   if ((await phone.getByRole('heading', { name: /^(已解决|中心复查中)$/ }).innerText()) !== '已解决') {
     await centre.reload()
     await press(centre, '复查合格')
@@ -174,7 +175,7 @@ test('from a photo without a signal, by way of the wrong unit and half a job, to
   await phone.getByRole('heading', { name: '网格和网格员' }).waitFor()
   await checkPage(phone, 'reports-near')
 
-  // The next one knows the neighbourhood, and takes its spot from a tap.
+  // The next report remembers the neighbourhood and takes its location from a tap on the map.
   await phone.getByRole('link', { name: '随手拍', exact: true }).click()
   await press(phone, '大字')
   await phone.getByLabel('怎么回事').fill('路灯不亮')
@@ -192,7 +193,7 @@ test('from a photo without a signal, by way of the wrong unit and half a job, to
   await phone.context().close()
 })
 
-test('a first report without a signal or a place in its photo waits by the name of its village, and a worker out of range puts it off', async () => {
+test('a first offline report without GPS data is queued by village name, and an offline worker postpones it', async () => {
   const phone = await site.open('/nearby')
   await phone.getByRole('link', { name: '随手拍', exact: true }).waitFor()
   await signal(phone, false)
@@ -235,7 +236,7 @@ test('a first report without a signal or a place in its photo waits by the name 
   await Promise.all([phone, centre, worker].map((page) => page.context().close()))
 })
 
-test('what somebody reported while signed in is not shown to the next one on that phone', async () => {
+test("a signed-in user's report is hidden from the next user of the phone", async () => {
   const phone = await site.openAs('自美芳', '/')
   await phone.getByRole('link', { name: '随手拍' }).click()
   await phone.getByLabel('怎么回事').fill('社区书记收了我家两千块钱')
@@ -255,7 +256,7 @@ test('what somebody reported while signed in is not shown to the next one on tha
   await phone.context().close()
 })
 
-test('the head of the centre assigns two at once, reads the numbers, and tries a rule before it holds', async () => {
+test("the centre's head assigns two reports at once, views statistics and simulates a rule before publishing it", async () => {
   const page = await site.openAs('李春华', '/console/reports?map=yes', { size: 'console' })
   for (const what of ['地砖', '酒吧音响']) await page.getByRole('row').filter({ hasText: what }).getByRole('checkbox').check()
   await checkPage(page, 'reports-queue')
@@ -274,10 +275,10 @@ test('the head of the centre assigns two at once, reads the numbers, and tries a
   await page.context().close()
 })
 
-test('what no one unit can solve: the whistle, and three co-building units', { timeout: 300_000 }, () =>
+test('three co-building units solve a hard case after a whistle (吹哨报到)', { timeout: 300_000 }, () =>
   expect(hardCase(site)).resolves.toBeUndefined(),
 )
 
-test('co-building, topics and volunteering are found where people look for them', { timeout: 180_000 }, () =>
+test('co-building, topics and volunteering are reachable from search and navigation', { timeout: 180_000 }, () =>
   expect(whereItIsFound(site)).resolves.toBeUndefined(),
 )

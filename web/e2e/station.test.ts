@@ -1,6 +1,6 @@
 /**
- * Three items of different kinds in 金水河村: a birth from a phone through two departments to a certificate and a rating; an allowance by mandate and a proof on
- * the spot, both at a counter without a network. Everybody finds their part on 今天.
+ * Three kinds of service item in 金水河村. A birth is filed on a phone, passes two departments, and ends with a certificate and a rating.
+ * An allowance by mandate and an instant certificate are taken at an offline counter. All staff find their tasks on 今天.
  */
 import { readFile } from 'node:fs/promises'
 import type { Locator, Page } from 'playwright-core'
@@ -22,7 +22,7 @@ const today = dayOf(new Date())
 const desks = new Map<string, Page>()
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click()
 
-/** From 今天 to the case, as everybody goes. */
+/** Opens the user's task from 今天. */
 async function fromToday(who: string, line: string): Promise<Page> {
   const page = desks.get(who) ?? (await site.openAs(who, '/console', { size: 'console' }))
   if (desks.has(who)) await page.locator('.rail').getByRole('link', { name: /^今天/ }).click()
@@ -31,7 +31,7 @@ async function fromToday(who: string, line: string): Promise<Page> {
   return page
 }
 
-/** @param fill its form, where it has one */
+/** @param fill fills in the step's form, if it has one */
 async function take(page: Page, step: string, fill?: () => Promise<void>): Promise<void> {
   await press(page, step)
   if (fill !== undefined) {
@@ -55,7 +55,7 @@ async function downloaded(page: Page, button: Locator): Promise<Buffer> {
   return readFile(await download.path())
 }
 
-test('a birth: one form on the phone, two departments, a certificate that verifies, and a rating', { timeout: 400_000 }, async () => {
+test('one birth application passes two departments, yields a verifiable certificate and is rated', { timeout: 400_000 }, async () => {
   const phone = await site.openAs(mother.name, '/')
   await phone.getByRole('link', { name: '办事', exact: true }).click()
   await phone.getByRole('link', { name: /出生一件事/ }).click()
@@ -127,7 +127,7 @@ test('a birth: one form on the phone, two departments, a certificate that verifi
   await stranger.getByText('真实有效').waitFor()
 })
 
-test('an allowance by mandate and a proof on the spot, taken without a network', { timeout: 400_000 }, async () => {
+test('an offline counter accepts an allowance by mandate and an instant certificate', { timeout: 400_000 }, async () => {
   const counter = await site.openAs('盘秀英', '/console/counter', { size: 'console' })
   desks.set('盘秀英', counter)
   await counter.getByText(/^备用编号 \d+ 个/).waitFor()
@@ -180,7 +180,7 @@ test('an allowance by mandate and a proof on the spot, taken without a network',
   await counter.getByRole('row').filter({ hasText: grandfather.name }).filter({ hasText: '高龄津贴' }).click()
   await take(counter, '交给本人', () => counter.getByLabel(/谁领走的/).fill('送到家里，本人签收'))
 
-  /** At home, with the receipt alone. */
+  /** Opens a case with only its receipt, without signing in. */
   const follow = ([own = '', secret = '']: string[]) => site.open(`/follow#${own.replaceAll('-', '')}.${secret.replaceAll('-', '')}`)
   const log = await follow(mandate)
   await log.getByText(`申请：高龄津贴（${number}）`).first().waitFor()

@@ -1,7 +1,7 @@
 /**
- * The main job, on three faces at once: a village branch plans a meeting, its members are told and sign in, the recorder calls the roll
- * and writes the record, the secretary confirms and archives it, the branch's duty turns to met, and the province's screen counts it
- * and opens down to that record.
+ * The main flow across all three apps. A village branch plans a meeting, and its members are notified and sign in. The recorder calls the
+ * roll and writes the minutes, and the secretary confirms and archives them. The branch's duty is met, and the province's screen counts the
+ * meeting and drills down to it.
  */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -25,7 +25,7 @@ beforeAll(async () => {
 })
 afterAll(() => site.close())
 
-/** The branch's duty of this quarter as the platform tells it. */
+/** Fetches the branch's general-meeting duty for this quarter. */
 async function generalMeeting() {
   const node = await transact(site.app.jobsPool, (ctx) => findNode(ctx, demoId('branch', '隔界村')), { reads: true })
   if (node === undefined) throw new Error('no branch')
@@ -38,7 +38,10 @@ async function generalMeeting() {
   return items[0]
 }
 
-/** Waits until the figure on the page changes. @returns milliseconds since 1970 of the change, as the page saw it */
+/**
+ * Waits until a figure on the page changes.
+ * @returns the time of the change by the page's clock, in epoch milliseconds
+ */
 function whenMoved(page: Page, testId: string): Promise<number> {
   return page.evaluate((id) => {
     const figure = document.querySelector(`[data-testid="${id}"] b`)
@@ -54,7 +57,7 @@ function whenMoved(page: Page, testId: string): Promise<number> {
 }
 
 test('a branch holds a meeting, and the province sees it', { timeout: 240_000 }, async () => {
-  // Before: the phone says what is due and why; the general meeting of this quarter is not on record yet.
+  // At the start, the phone shows which duties are due and why. This quarter has no general meeting yet.
   const phone = await site.openAs(secretary, '/')
   await phone.locator('.duty-card').first().waitFor()
   await saveScreenshot(phone, 'story-1-what-is-due')
@@ -64,7 +67,7 @@ test('a branch holds a meeting, and the province sees it', { timeout: 240_000 },
   await phone.keyboard.press('Escape')
   expect(await generalMeeting(), 'before').toMatchObject({ done: 0, required: 1 })
 
-  // The secretary plans a general meeting together with a lecture, on the phone, and tells the members.
+  // On the phone, the secretary plans a general meeting with a lecture and notifies the members.
   await phone.getByRole('link', { name: '支部', exact: true }).click()
   await phone.getByRole('link', { name: '安排' }).first().click()
   await phone.getByRole('checkbox', { name: '支部党员大会' }).check()
@@ -82,13 +85,13 @@ test('a branch holds a meeting, and the province sees it', { timeout: 240_000 },
   await saveScreenshot(phone, 'story-2-notified')
   const address = new URL(phone.url()).pathname
 
-  // The member on patrol is told why, by name and article of nothing else.
+  // The member on patrol receives the notification.
   const member = await site.openAs(patrolling, '/')
   await member.goto(`${site.url}/notices`)
   await member.getByText('支部党员大会：巡边排班和边疆治理党课').first().waitFor()
   await saveScreenshot(member, 'story-3-told')
 
-  // The recorder opens it on the console and begins: the roster of the day is fixed.
+  // The recorder starts the meeting in the console, which fixes its roster.
   const desk = await site.openAs(recorder, '/console', { size: 'console' })
   const [, , organisationId = '', gatheringId = ''] = address.split('/')
   await desk.goto(`${site.url}/console/o/${organisationId}/gatherings/${organisationId}/${gatheringId}`)
@@ -97,13 +100,13 @@ test('a branch holds a meeting, and the province sees it', { timeout: 240_000 },
   await roll.locator('tbody tr').nth(10).waitFor()
   expect(await roll.locator('tbody tr').count(), 'eleven members are expected').toBe(11)
 
-  // The member signs in from the stream, with one tap.
+  // The member signs in remotely with one tap.
   await member.goto(`${site.url}${address}/sign-in`)
   await member.getByRole('button', { name: '确认我在线上' }).click()
   await member.getByText('没有记录位置').waitFor()
   await saveScreenshot(member, 'story-4-signed-in')
 
-  // The roll is called with the keyboard alone; the heading says whether it is valid, by how many, by which article.
+  // The recorder calls the roll by keyboard. The heading shows the quorum, any shortfall and the article.
   await desk.reload()
   await roll.locator('tbody tr[data-mark="PRESENT_ONLINE"]').waitFor()
   await roll.locator('tbody tr').first().focus()
@@ -121,7 +124,7 @@ test('a branch holds a meeting, and the province sees it', { timeout: 240_000 },
     .waitFor()
   await saveScreenshot(desk, 'story-5-roll')
 
-  // The record: item by item, with a resolution and its arithmetic.
+  // The recorder writes the minutes per agenda item, with a resolution and its vote count.
   await desk.getByLabel('议题 1 的情况').fill('商定十二月巡边分三组，每组三至四人，雨天由护边员带队。')
   await desk.getByRole('button', { name: '这个议题有表决' }).click()
   await desk.getByLabel('主持人').selectOption({ label: secretary })
@@ -133,7 +136,7 @@ test('a branch holds a meeting, and the province sees it', { timeout: 240_000 },
   await saveScreenshot(desk, 'story-6-record')
   await desk.getByText(/^等.+确认，已经通知/).waitFor()
 
-  // The secretary, a second person, confirms; a moment later the province counts it.
+  // The secretary confirms as the second person. The province's counter updates a moment later.
   const wall = await site.openAs(province, '/screen', { size: 'screen', theme: 'dark' })
   await wall.getByTestId('counter-gatherings').waitFor()
   await wall.locator('.just li').first().waitFor()
@@ -150,7 +153,7 @@ test('a branch holds a meeting, and the province sees it', { timeout: 240_000 },
   expect(after).toBe(before + 1)
   await saveScreenshot(wall, 'story-8-counted')
 
-  // The branch's duty is met, and the page says so.
+  // The page shows that the branch's duty is met.
   await phone.getByRole('heading', { name: '这次活动完成了' }).waitFor()
   await phone.getByText(/支部党员大会 1\/1/).waitFor()
   await phone.getByRole('button', { name: '归档', exact: true }).click()
@@ -159,7 +162,7 @@ test('a branch holds a meeting, and the province sees it', { timeout: 240_000 },
   await saveScreenshot(phone, 'story-9-fulfilled')
   expect(await generalMeeting(), 'after').toMatchObject({ state: 'MET', done: 1, required: 1 })
 
-  // And the screen opens from the province down to the record.
+  // The screen drills down from the province to the record.
   for (const [area, name] of [
     ['5325', '红河'],
     ['532530', '金平'],
@@ -178,7 +181,7 @@ test('a branch holds a meeting, and the province sees it', { timeout: 240_000 },
   expect(await a11yViolations(wall)).toEqual([])
   await saveScreenshot(wall, 'story-10-record')
 
-  // The member's own record of attendance has it too.
+  // The meeting also appears in the member's attendance list.
   await member.goto(`${site.url}/me/attendance`)
   await member.getByText('支部党员大会：巡边排班和边疆治理党课').waitFor()
   await saveScreenshot(member, 'story-11-my-attendance')

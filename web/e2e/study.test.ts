@@ -1,4 +1,4 @@
-/** Study where there is no signal: a pack is published, fetched, the line is cut, it goes on where it stopped, is read and heard in flight mode. */
+/** Offline study: a pack is published, its download resumes after a disconnect, and it is read and played in flight mode. */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { tone } from '../../server/test/sound.ts'
@@ -20,7 +20,7 @@ afterAll(async () => {
 
 const title = '巡边路上听'
 
-/** The town's committee publishes an article and a sound to everything below it. */
+/** Publishes a pack with an article and an audio file, as the town committee, to all organisations below it. */
 async function publish(): Promise<void> {
   const page = await site.openAs('周丽萍', '/console', { size: 'console' })
   await toPage(page, '学习')
@@ -42,7 +42,7 @@ async function publish(): Promise<void> {
 }
 const pack = (page: Page) => page.getByRole('article', { name: title })
 
-test('a pack is published, fetched, cut, resumed and read without a network; what was studied together is counted', async () => {
+test('an interrupted pack download resumes, the pack works offline, and the ledger shows study hours', async () => {
   await publish()
   const page = await site.open('/')
   await page.goto(`${line.url}/study`)
@@ -56,7 +56,7 @@ test('a pack is published, fetched, cut, resumed and read without a network; wha
   expect(await a11yViolations(page)).toEqual([])
   await saveScreenshot(page, 'mobile-study')
 
-  // The browser does not tell what network it is, so the owner is asked, with the size.
+  // The browser does not report the network type, so the app shows the size and asks for confirmation.
   await pack(page)
     .getByRole('button', { name: /^下载（800 KB）/ })
     .click()
@@ -65,7 +65,7 @@ test('a pack is published, fetched, cut, resumed and read without a network; wha
     .getByRole('dialog')
     .getByRole('button', { name: /现在下载/ })
     .click()
-  // What a browser has not read when a line breaks is gone; so it breaks once a part has been written down.
+  // Unread bytes are lost when a connection drops, so wait until part of the file is stored.
   await expect.poll(() => pack(page).locator('progress').getAttribute('value').then(Number)).toBeGreaterThan(100_000)
   line.break()
   await pack(page).getByText('网络断了').waitFor()
@@ -75,7 +75,7 @@ test('a pack is published, fetched, cut, resumed and read without a network; wha
   await pack(page).getByRole('link', { name: '打开' }).waitFor()
   expect(ranges.filter((range) => /^bytes=[1-9]\d{4,}-$/.test(range ?? ''))).toHaveLength(1)
 
-  // Flight mode, and the app opened anew.
+  // Reopen the app in flight mode.
   await page.context().setOffline(true)
   await page.reload()
   await pack(page).getByRole('link', { name: '打开' }).click()

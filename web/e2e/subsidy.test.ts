@@ -1,6 +1,6 @@
 /**
- * 残疾人两项补贴, from a resident's phone without a signal to the payment, through six people. Each of them finds it on 今天 and does it there; nobody is
- * told by anybody but the platform.
+ * A disability subsidy (残疾人两项补贴), from a resident's offline phone to the payment. Six people take part, and each officer finds the
+ * task on 今天.
  */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -16,7 +16,7 @@ afterAll(() => site.close())
 
 const father = { name: '李老根', identityNumber: '530000190001010010' }
 
-/** From 今天 to the case, as everybody goes. */
+/** Opens the user's task from 今天. */
 async function fromToday(who: string, act: (page: Page) => Promise<void>): Promise<void> {
   const page = await site.openAs(who, '/console', { size: 'console' })
   const waiting = page.getByRole('listitem').filter({ hasText: '残疾人两项补贴' })
@@ -28,7 +28,7 @@ async function fromToday(who: string, act: (page: Page) => Promise<void>): Promi
   await page.context().close()
 }
 
-test('from a phone without a signal to the payment, through six people', { timeout: 300_000 }, async () => {
+test('an offline subsidy application passes through six people and is paid', { timeout: 300_000 }, async () => {
   const phone = await site.openAs('李阿香', '/')
   await phone.getByRole('link', { name: '办事', exact: true }).click()
   await phone.getByRole('link', { name: /残疾人两项补贴/ }).click()
@@ -110,7 +110,7 @@ test('from a phone without a signal to the payment, through six people', { timeo
   await checkPage(phone, 'services-done')
 })
 
-/** Everything that pages can keep in this browser, but for the app's own scripts. */
+/** Lists everything stored in this browser except the cached app shell. */
 const keptIn = async (page: Page) => ({
   cookies: (await page.context().cookies()).map(({ name }) => name).toSorted(),
   ...(await page.evaluate(async () => ({
@@ -122,7 +122,7 @@ const keptIn = async (page: Page) => ({
 })
 
 test(
-  'a kiosk keeps nothing of who books there; the counter calls them by keys, and the television shows the number',
+  'a kiosk stores no user data after a booking, the counter calls the ticket by keyboard, and the TV shows it',
   { timeout: 300_000 },
   async () => {
     const centre = agencyId('532530102000')
@@ -133,7 +133,7 @@ test(
     const book = () => kiosk.getByRole('link', { name: /^预约办事/ }).click()
     const signIn = async () => {
       await book()
-      // Not 李阿香: since she has applied above, a new device asks her for more than a code.
+      // Do not use 李阿香. She applied in the test above, so a new device would ask her for more than a code.
       await kiosk.locator('.sign-in-demo button', { hasText: '自美芳' }).click()
       await kiosk.getByLabel('怎么称呼去办事的人？').waitFor()
     }
@@ -173,7 +173,7 @@ test(
     expect(await keptIn(kiosk)).toEqual(nothing)
     expect(await kiosk.content()).not.toMatch(/自美芳|盘阿婆/)
 
-    // The power goes in the middle of a form: the cookie that stays opens nothing.
+    // Simulate a power cut during a form. The leftover cookie must not grant access.
     await signIn()
     await kiosk.goto(`${site.url}/services`)
     await kiosk.getByRole('button', { name: '获取验证码' }).click()
@@ -208,7 +208,7 @@ test(
   },
 )
 
-test('somebody without a phone is served at the counter, and their receipt opens the case anywhere', { timeout: 120_000 }, async () => {
+test('a visitor without a phone is served at the counter, and the receipt opens the case on any device', { timeout: 120_000 }, async () => {
   const counter = await site.openAs('罗小琴', '/console/cases', { size: 'console' })
   await counter.getByRole('button', { name: '替人申请' }).click()
   await counter.getByLabel('办什么事').and(counter.getByRole('combobox')).fill('老年人优待证')
@@ -227,7 +227,7 @@ test('somebody without a phone is served at the counter, and their receipt opens
   await home.getByRole('heading', { name: '已发证' }).waitFor()
   await expect.poll(() => home.getByText('金水河镇便民服务中心代办').count()).toBe(1)
   await checkPage(home, 'services-follow')
-  // What was issued at once is in the numbers of the office, and its number opens it.
+  // The instantly issued case is counted in the office's figures, and the figure links to it.
   await counter.goto(new URL('/console/cases', counter.url()).href)
   const done = counter.getByRole('link', { name: /^本月办结/ })
   await done.click()

@@ -1,4 +1,4 @@
-/** The three faces for a story: the whole house on its own copy of the demo, served to a real Chromium. */
+/** End-to-end test fixture: the full application on its own copy of the demo database, with a real Chromium. */
 import { randomBytes } from 'node:crypto'
 import { mkdir, mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -16,7 +16,7 @@ import { asFiles, databaseUrl, onServer } from '../../server/test/database.ts'
 import { runJobToEnd } from '../../server/test/passTime.ts'
 import { type Age, launch } from './browser.ts'
 
-/** Pictures of every page, kept by a run with PICTURES=1: they cost a minute. */
+/** Screenshots are saved only with PICTURES=1, because they add a minute to the run. */
 const pictures = fileURLToPath(new URL('../../test-results/screenshots', import.meta.url))
 
 const axeSource = await readFile(fileURLToPath(import.meta.resolve('axe-core/axe.min.js')), 'utf8')
@@ -34,37 +34,43 @@ export interface Look {
 
 export interface TestSite {
   url: string
-  /** The database, for its owner. */
+  /** Connection URL for the database owner. */
   databaseUrl: string
   app: App
   browser: Browser
-  /** A page on a device of its own. */
+  /** Opens a page in a new browser context, which acts as a separate device. */
   open(path: string, look?: Look, before?: (device: BrowserContext) => Promise<void>): Promise<Page>
-  /** A page where the demo person with this name has signed in with one tap. */
+  /** Opens a page and signs in as the demo user with this name. */
   openAs(name: string, path: string, look?: Look): Promise<Page>
   close(): Promise<void>
 }
 
 interface Story {
-  /** Of the browser. */
+  /** Which Chromium version to use. */
   age?: Age
-  /** Its phones keep the app for when there is no network, which costs a quarter of opening one. */
+  /** Enables service workers so that the app works offline. This adds about a quarter to the time to open a phone. */
   offline?: boolean
-  /** It moves the clock by months, and does the jobs of the night itself: left alone they would catch up on every minute. */
+  /**
+   * The test moves the clock by months and runs nightly jobs itself. Scheduled jobs are off, because they would catch up on every skipped
+   * minute.
+   */
   ownClock?: boolean
-  /** Its devices have a camera and a microphone, which Chromium makes up. */
+  /** Gives devices Chromium's fake camera and microphone. */
   cameras?: boolean
-  /** It looks at a duty on the phone's home, and early in a quarter none is near its end: here the county reminds from the first day. */
+  /**
+   * Makes the county show reminders from the first day of a quarter. Without this, no duty is due on the phone's home page early in a
+   * quarter.
+   */
   dutyDue?: boolean
 }
 
-/** A provision of 金平县; the duties of 隔界村 are to be looked at again. */
+/** Overrides the reminder rule for 金平县 and marks the duties of 隔界村 for recalculation. */
 const remindEarly = `
   insert into provisions.provision (id, county, rule_id, from_day, params, source, by_name, content_hash)
   values (gen_random_uuid(), '532530', 'DUTY-DUE-SOON', '2020-01-01', '{"MONTH": 10, "QUARTER": 91, "YEAR": 365}', '边境村早安排', '杨志强', '');
   update duties.outlook set look_again_on = '2000-01-01' where organisation_id = '${demoId('branch', '隔界村')}'`
 
-/** Opens the house with the demo, its worker running. Call it in `beforeAll`, and `close` in `afterAll`. */
+/** Starts the app with demo data and a running worker. Call it in `beforeAll`, and call `close` in `afterAll`. */
 export async function createTestSite({
   age = 'today',
   offline = false,
@@ -101,7 +107,7 @@ export async function createTestSite({
       serviceWorkers: offline ? 'allow' : 'block',
     })
     contexts.push(context)
-    // On a machine that others use too a page may take its time: only what never comes has failed.
+    // Use a long timeout, because pages load slowly on a shared machine.
     context.setDefaultTimeout(90_000)
     await tellRefused(context, (what) => refused.add(what))
     await syncClock(context)
@@ -135,7 +141,7 @@ export async function createTestSite({
   }
 }
 
-/** Tells what pages try to do against their policy, `eval` among it; a browser refuses it in silence. */
+/** Reports Content Security Policy violations, such as `eval`, which the browser otherwise blocks silently. */
 async function tellRefused(context: BrowserContext, tell: (what: string) => void): Promise<void> {
   await context.exposeFunction('tellRefused', tell)
   await context.addInitScript(() => {
@@ -146,7 +152,7 @@ async function tellRefused(context: BrowserContext, tell: (what: string) => void
   })
 }
 
-/** A button that is at work ignores a press. People see it spin and wait; a story waits for what takes no pointer. */
+/** Makes Playwright wait for loading buttons, which ignore clicks, by disabling their pointer events. */
 export const waitForBusyButtons = (context: BrowserContext) =>
   context.addInitScript(() => {
     const sheet = new CSSStyleSheet()
@@ -154,17 +160,17 @@ export const waitForBusyButtons = (context: BrowserContext) =>
     document.adoptedStyleSheets = [sheet]
   })
 
-/** Pages opened from now on show the time that the house shows. */
+/** Makes pages opened from now on use the server's simulated time. */
 export async function syncClock(context: BrowserContext): Promise<void> {
   if (clockAhead() !== 0) await context.addInitScript(`globalThis.Date = (${dateAhead.toString()})(Date, () => ${clockAhead()})`)
 }
 
-/** Waits until nothing on the page is being fetched. */
+/** Waits until the page shows no loading state. */
 export const settled = (page: Page) => expect.poll(() => page.locator('[data-state=loading]').count()).toBe(0)
 
 /**
- * Keeps a picture of the page, for people to look at, when asked to (PICTURES=1); those of the old browser are called `old-…`.
- * @param name file name without ending, for example `mobile-home-dark`
+ * Saves a screenshot for manual review if PICTURES=1. Screenshots from the old browser get the prefix `old-`.
+ * @param name file name without extension, for example `mobile-home-dark`
  */
 export async function saveScreenshot(page: Page, name: string): Promise<void> {
   if ((process.env['PICTURES'] ?? '') === '') return
@@ -173,7 +179,7 @@ export async function saveScreenshot(page: Page, name: string): Promise<void> {
   await page.screenshot({ path: join(pictures, `${age}${name}.png`) })
 }
 
-/** `colours`: only what another theme can spoil; `elder`: contrasts of 7 : 1 as well. */
+/** `colours` checks only contrast, which a theme can change. `elder` runs all rules and also requires 7:1 contrast. */
 type Asked = 'all' | 'colours' | 'elder'
 
 const asked: Record<Asked, axe.RunOptions> = {
@@ -185,7 +191,7 @@ const asked: Record<Asked, axe.RunOptions> = {
   },
 }
 
-/** Colours glide to their new values, some a frame after others; they are looked at when they have arrived. */
+/** Finishes CSS transitions so that axe sees the final colours. Runs for several frames because some transitions start later. */
 const arrived = (page: Page) =>
   page.evaluate(async () => {
     for (let frame = 0; frame < 4; frame += 1) {
@@ -194,7 +200,7 @@ const arrived = (page: Page) =>
     }
   })
 
-/** What stands in the way of people with a disability, one line each; empty is what is wanted. */
+/** Runs axe and returns one string per accessibility violation. */
 export async function a11yViolations(page: Page, what: Asked = 'all'): Promise<string[]> {
   if (!(await page.evaluate(() => 'axe' in globalThis))) await page.evaluate(axeSource)
   await arrived(page)
@@ -206,8 +212,8 @@ export async function a11yViolations(page: Page, what: Asked = 'all'): Promise<s
 }
 
 /**
- * The page in light and in dark, without loading it again: no barrier in either, and a picture of each.
- * @param name of the pictures, without ending
+ * Checks accessibility and takes a screenshot in both the light and the dark theme, without a reload.
+ * @param name prefix of the screenshots
  */
 export async function checkBothThemes(page: Page, name: string): Promise<void> {
   await settled(page)
@@ -226,14 +232,14 @@ const areas: Record<string, string> = {
   服务: '办件 本机构和部门',
 }
 
-/** Goes to a page of the console as people do: its work area in the rail, which opens the first page, then the tab of another. */
+/** Navigates to a console page as a user would: clicks its work area in the sidebar, then its tab unless it is the first. */
 export async function toPage(page: Page, name: string): Promise<void> {
   const [area = name, pages = name] = Object.entries(areas).find(([, all]) => all.split(' ').includes(name)) ?? []
   await page.locator('.rail').getByRole('link', { name: area, exact: true }).click()
   if (!pages.startsWith(name)) await page.locator('.tabs').getByRole('link', { name, exact: true }).click()
 }
 
-/** A page is read by everybody and fits: nothing in the way, nothing wider than the screen, and a picture of it kept. */
+/** Checks accessibility and horizontal overflow, and saves a screenshot. */
 export async function checkPage(page: Page, name: string): Promise<void> {
   await settled(page)
   expect(await a11yViolations(page), name).toEqual([])

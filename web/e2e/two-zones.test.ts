@@ -1,6 +1,7 @@
 /**
- * A year between both zones, by disc: the roster goes in, an appointment runs inside from the motion to the end of probation and only its notice comes out;
- * a talent applies outside, is judged inside, and is told outside. The first disc each way is carried by clicks, the others by HTTP.
+ * A year of data exchange by disc between the extranet and the intranet. The roster is imported into the intranet. An appointment runs
+ * there from motion to the end of probation, and only its public notice is exported. A talent application is filed on the extranet and
+ * judged on the intranet. One disc in each direction uses the UI, and the rest use the API.
  */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { Scope, sql } from '#platform'
@@ -18,14 +19,14 @@ let zones: Zones
 beforeAll(async () => void (zones = await openZones()), 400_000)
 afterAll(() => zones.close())
 
-/** Each chapter goes on from the one before, so none can be told twice. */
+/** Each test depends on the previous one, so none can be retried. */
 const chapter = { timeout: 400_000, retry: 0 }
 
-test('the zones are paired, and the roster goes in', chapter, async () => {
+test('the zones are paired and the roster reaches the intranet', chapter, async () => {
   const { outer, inner } = zones
   await pairZones(zones)
   await outer.catchUp()
-  // Of the whole province, which is due now, the story carries one township.
+  // The whole province's rosters are now due. Keep only one township's for this test.
   await outer.inside((ctx) =>
     ctx.query(sql`
       delete from exchange.roster_due d using organisations.organisation o
@@ -39,7 +40,7 @@ test('the zones are paired, and the roster goes in', chapter, async () => {
   expect((await openFileFromRoster(zones, '盘文亮')).cadreId).not.toBe('')
 })
 
-test('a talent applies outside, is judged inside, and is told outside', chapter, async () => {
+test('a talent application from the extranet is judged on the intranet, and the applicant gets the result', chapter, async () => {
   const phone = await applyOutside(zones)
   expect(phone.url()).toContain('/cases/')
   await byHttp(zones, 'extranet')
@@ -48,7 +49,7 @@ test('a talent applies outside, is judged inside, and is told outside', chapter,
   await tellOutside(zones, phone)
 })
 
-test('an appointment is decided inside, and its notice is read outside', chapter, async () => {
+test('an appointment is decided on the intranet and its notice appears on the extranet', chapter, async () => {
   await moveAndPublish(zones)
   await zones.passTo(addDays(zones.inner.today(), 2))
   await byDisc(zones, 'intranet')
@@ -58,7 +59,7 @@ test('an appointment is decided inside, and its notice is read outside', chapter
   await byHttp(zones, 'extranet')
 })
 
-test('he takes office, and a year later is confirmed; outside there never was more than the notice', chapter, async () => {
+test('the appointee is confirmed after a year, and the extranet holds only the notice', chapter, async () => {
   await zones.passTo(addDays(zones.inner.today(), 21))
   await zones.passTo(await takeOffice(zones))
   await confirm(zones)

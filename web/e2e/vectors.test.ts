@@ -1,7 +1,8 @@
 /**
- * The rules give the same answers in a browser as in Node: the vectors of `rules/vectors.test.ts`, the very file, run in a real Chromium in
- * another time zone and language; and for many records by chance every duty is the same to the letter, the wording of its rule included.
- * Seen to fail: with working days counted in the zone of the device, and with one vector changed.
+ * Checks that the rules give the same results in a browser as in Node. Runs `rules/vectors.test.ts` unchanged in Chromium with a different
+ * time zone and locale. Also compares the duties for many generated records, including the rule wording.
+ *
+ * The test was confirmed to fail when working days use the device's time zone, and when one vector is changed.
  */
 import { fileURLToPath } from 'node:url'
 import type { Browser } from 'playwright-core'
@@ -12,7 +13,7 @@ import { launch } from './browser.ts'
 
 const here = (path: string) => fileURLToPath(new URL(path, import.meta.url))
 
-/** What the vectors ask of vitest, for a page. */
+/** A minimal browser replacement for the vitest functions that the vectors use. */
 const runner = `
   export const ran = []
   const run = (name, work) => {
@@ -36,9 +37,9 @@ const entry = `
   globalThis.ran = ran
   globalThis.dutiesOf = dutiesOf`
 
-/** The vectors and the rules as one script. */
+/** Bundles the vectors and the rules into one script. */
 async function bundle(): Promise<string> {
-  // An entry is made an absolute path before it is asked for.
+  // Vite makes the entry an absolute path before resolving it.
   const partOf = (id: string) => id.split(/[\\/]/).at(-1) ?? ''
   const parts: Record<string, string> = { vitest: runner, 'vectors-entry': entry }
   const built = await build({
@@ -65,7 +66,7 @@ beforeAll(async () => {
 })
 afterAll(() => browser.close())
 
-test('the vectors hold in a browser, and every duty is the same there and here', async () => {
+test('the vectors pass in a browser, and every duty equals the one calculated in Node', async () => {
   const context = await browser.newContext({ timezoneId: 'America/Los_Angeles', locale: 'de-DE' })
   const page = await context.newPage()
   page.on('pageerror', (e) => console.log(e))

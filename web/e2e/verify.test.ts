@@ -1,6 +1,6 @@
 /**
- * A pass is checked at /verify by whoever stands at the door: by camera, picture, text and hand scanner, without an account and without a network.
- * Every verdict is shown, and nothing about a person is left on the device. The platform here serves the pages and a trust bundle and nothing else.
+ * Pass verification at /verify by camera, image, text and hand scanner, without an account and offline. Every verdict is displayed, and no
+ * personal data stays on the device. The test server provides only the pages and a trust bundle.
  */
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -33,7 +33,7 @@ beforeAll(async () => {
     asked += 1
     return reply.header('cache-control', 'no-cache').type('application/cbor').send(Buffer.from(trust))
   })
-  // What a page of ours never asks here would be answered with 404, and the story would see it.
+  // Any unexpected request gets a 404, which the tests would notice.
   await servePages(app, inject('demo').dist)
   url = await app.listen({ port: 0, host: '127.0.0.1' })
   folder = await mkdtemp(join(tmpdir(), 'yigongli-film-'))
@@ -54,7 +54,7 @@ afterAll(async () => {
 
 const codeOf = (text: string, width: number) => qrcode.toBuffer(text, { width, margin: 4, errorCorrectionLevel: qrLevel(text) })
 
-/** What the camera sees: a phone held a little askew. */
+/** Builds the fake camera's video of a slightly tilted QR code. */
 async function filmOf(text: string): Promise<Buffer> {
   const seen = await sharp(await codeOf(text, 560))
     .rotate(4, { background: '#8a8f8c' })
@@ -98,7 +98,7 @@ async function check(page: Page, text: string): Promise<string> {
   return (await card.getAttribute('data-outcome')) ?? ''
 }
 
-test('every outcome is shown with its title, sentence and what to do, and is within reach of everybody', async () => {
+test('every outcome shows its title, explanation and next step, with no accessibility violations', async () => {
   const page = await open()
   await saveScreenshot(page, 'verify-idle')
   expect(await a11yViolations(page)).toEqual([])
@@ -118,7 +118,7 @@ test('every outcome is shown with its title, sentence and what to do, and is wit
   }
 })
 
-test('dark, large, English, and at a counter', async () => {
+test('the page works in the dark theme, in large text, in English and at desktop size', async () => {
   for (const [name, look] of [
     ['dark', { theme: 'dark' }],
     ['counter', { size: { width: 1440, height: 900 } }],
@@ -143,7 +143,7 @@ test('dark, large, English, and at a counter', async () => {
   expect(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth)).toBe(true)
 })
 
-test('the camera reads a code by itself, and its light goes out when it is turned off', async () => {
+test('the camera scans a code automatically and can be turned off', async () => {
   const page = await open()
   await page.getByRole('button', { name: '打开摄像头扫码' }).click()
   await page.locator('.verdict-card[data-outcome=VALID]').waitFor({ timeout: 30_000 })
@@ -153,7 +153,7 @@ test('the camera reads a code by itself, and its light goes out when it is turne
   await page.locator('video').waitFor({ state: 'detached' })
 })
 
-test('a picture is read, and one without a code says so', async () => {
+test('an uploaded image is scanned, and an image without a code shows an error', async () => {
   const page = await open()
   const input = page.locator('input[type=file]')
   const paper = await sharp(await codeOf(textOf('VALID_PAPER'), 700))
@@ -172,20 +172,20 @@ test('a picture is read, and one without a code says so', async () => {
   expect(await page.locator('.verdict-card').count()).toBe(0)
 })
 
-test('a hand scanner is heard wherever the cursor is', async () => {
+test('hand scanner input is read regardless of focus', async () => {
   const page = await open({ size: { width: 1440, height: 900 } })
   await page.getByRole('button', { name: '深色' }).focus()
   await page.keyboard.type(textOf('VALID'))
   await page.keyboard.press('Enter')
   await page.locator('.verdict-card[data-outcome=VALID]').waitFor()
-  // The button under the focus was not pressed by it.
+  // The scanner's Enter did not activate the focused button.
   await expect.poll(() => page.getByRole('button', { name: '深色' }).count()).toBe(1)
   await page.keyboard.type(textOf('REVOKED'))
   await page.keyboard.press('Enter')
   await page.locator('.verdict-card[data-outcome=REVOKED]').waitFor()
 })
 
-test('once opened it works without a network, says how old the lists are, and renews them in range', async () => {
+test('after one visit the page works offline, shows the age of its lists and refreshes them online', async () => {
   const page = await open()
   await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined))
   const context = page.context()
@@ -197,12 +197,12 @@ test('once opened it works without a network, says how old the lists are, and re
   await saveScreenshot(away, 'verify-offline')
   expect(await a11yViolations(away)).toEqual([])
 
-  // Five days later, still without a network: valid as far as this list knows, and it says so.
+  // After five days offline, the verdict warns that the revocation list is old.
   const later5 = await open({ at: later(5 * 86_400) }, context)
   expect(await check(later5, textOf('VALID_PAPER'))).toBe('LIST_OLD')
   await later5.getByText('按 5 天前的吊销名单核对').waitFor()
 
-  // In range again it asks by itself; a bundle that does not open changes nothing.
+  // Once online, the page refetches the bundle automatically and ignores an invalid one.
   const before = asked
   const good = trust
   trust = Uint8Array.from([1, 2, 3])
@@ -214,7 +214,7 @@ test('once opened it works without a network, says how old the lists are, and re
   await away.getByText('已是最新').waitFor()
 })
 
-test('nothing about anybody stays on the device', async () => {
+test('no personal data stays on the device', async () => {
   const page = await open()
   await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined))
   for (const outcome of ['VALID', 'VALID_PAPER', 'REVOKED', 'COPY']) expect(await check(page, textOf(outcome))).toBe(outcome)
@@ -230,7 +230,7 @@ test('nothing about anybody stays on the device', async () => {
     }
     return parts.join('\n')
   })
-  // It looked: the page and the bundle are there.
+  // Confirm that the dump is not empty: it contains the page and the bundle.
   expect(stored).toContain('/pass/trust')
   expect(stored).toContain('/verify')
   expect(await page.evaluate(() => indexedDB.databases())).toEqual([])

@@ -1,4 +1,4 @@
-/** One room from the first to the last, in Chromium with fake devices. `npm run test:janus` tells the same on a real Janus. */
+/** The life cycle of one video room, in Chromium with fake devices. `npm run test:janus` runs the same tests against a real Janus. */
 import { spawnSync } from 'node:child_process'
 import { basename } from 'node:path'
 import type { Browser, Page } from 'playwright-core'
@@ -10,7 +10,7 @@ const room = 'room'
 const relay = new Relay()
 let bare: Bare
 let second: Browser
-/** `a` is on a line that can be made bad, `c` on a machine of their own; `w` only watches. */
+/** `a` connects through a relay that can degrade the network. `c` has its own browser. `w` only watches. */
 let [a, b, c, w] = [] as unknown as [Page, Page, Page, Page]
 
 beforeAll(async () => {
@@ -39,19 +39,19 @@ const keysOn = (page: Page) =>
   )
 const stateOf = (page: Page) => page.evaluate(() => window.bare.room.view().state)
 
-/** Waits until frames and sound of each of these rise on the page. */
+/** Waits until the page receives new video frames and audio packets from each of these participants. */
 async function seesAndHears(page: Page, keys: string[]): Promise<void> {
   let before = await countedBy(page)
   const rising = async () => {
     const came = await Promise.all(keys.map((key) => cameSince(page, key, before)))
-    // Counting begins anew with a new connection.
+    // Counters restart on a new connection.
     if (came.some(({ frames, packets }) => frames < 0 || packets < 0)) before = await countedBy(page)
     return keys.filter((_, i) => (came[i]?.frames ?? 0) >= 5 && (came[i]?.packets ?? 0) >= 15)
   }
   await expect.poll(rising, { interval: 200 }).toEqual(keys)
 }
 
-test('frames rise for every pair, and for who only watches', async () => {
+test('every participant and the watcher receive audio and video from all publishers', async () => {
   await Promise.all([
     seesAndHears(a, ['b', 'c']),
     seesAndHears(b, ['a', 'c']),
@@ -61,7 +61,7 @@ test('frames rise for every pair, and for who only watches', async () => {
   expect(await Promise.all([a, b, c, w].map(stateOf))).toEqual(['connected', 'connected', 'connected', 'connected'])
 })
 
-test('a raised hand and a word reach the others; a document takes the place of the camera, large or small', async () => {
+test('a raised hand and a chat message reach the others, and a document replaces the camera at either size', async () => {
   await w.evaluate(() => {
     window.bare.room.setSigns({ hand: true })
     window.bare.room.say('听得见')
@@ -81,8 +81,8 @@ test('a raised hand and a word reach the others; a document takes the place of t
   await expect.poll(seen).toMatchObject({ isBlue: false })
 })
 
-test('who vanishes is off the roster within five seconds, and a machine that wakes up is back by itself', async () => {
-  /** By the page's own clock, so that a test that is kept waiting does not count. */
+test('a lost participant is removed within five seconds, and a suspended browser rejoins automatically', async () => {
+  /** Uses the page's clock, so that delays in the test process do not count. */
   const goneAt = (key: string) =>
     b.evaluateHandle((gone) => {
       const { room: here } = window.bare
@@ -116,7 +116,7 @@ test('who vanishes is off the roster within five seconds, and a machine that wak
   await expect.poll(() => keysOn(b)).toEqual(['a', 'b'])
 })
 
-test('the killed process comes back, the room goes on, and nobody stays present twice', async () => {
+test('after the media process is killed, the room recovers without duplicate participants', async () => {
   await bare.video.record(room, ['a'])
   const before = await countedBy(b)
   await expect.poll(async () => (await cameSince(b, 'a', before)).packets).toBeGreaterThan(150)
@@ -128,7 +128,10 @@ test('the killed process comes back, the room goes on, and nobody stays present 
   expect((await bare.video.list())[0]?.present.map(({ person }) => person).sort()).toEqual(['a', 'b'])
 })
 
-/** Listens to so many packets of sound. @returns the share that never came; what came too late depends on how busy the machine is (bench/rooms.ts) */
+/**
+ * Waits for this many audio packets.
+ * @returns the share that was lost. Late packets are not counted, because they depend on machine load (bench/rooms.ts).
+ */
 async function soundLost(page: Page, key: string, packets: number): Promise<number> {
   const before = await countedBy(page)
   await expect.poll(async () => (await cameSince(page, key, before)).packets, { interval: 200 }).toBeGreaterThan(packets)
@@ -136,11 +139,11 @@ async function soundLost(page: Page, key: string, packets: number): Promise<numb
   return came.lost / (came.packets + came.lost)
 }
 
-test('300 kbit/s up carry sound and picture', async () => {
+test('a 300 kbit/s uplink carries audio and video', async () => {
   relay.conditions = { up: 300_000, delay: 20 }
   await a.evaluate(() => window.bare.showSnow())
   await soundLost(b, 'a', 100)
-  // The browser finds out what the line carries, and sends no more.
+  // The browser estimates the bandwidth and stays within it.
   const threeSeconds = async () => {
     const [before, { dropped }] = [await countedBy(b), relay.counts.up]
     const lost = await soundLost(b, 'a', 150)
@@ -150,22 +153,22 @@ test('300 kbit/s up carry sound and picture', async () => {
   await a.evaluate(() => window.bare.room.setPicture(window.bare.camera()))
 })
 
-test('20 % loss in both directions keeps the sound', async () => {
+test('audio survives 20% packet loss in both directions', async () => {
   relay.conditions = { loss: 0.2, delay: 20 }
   const dropped = () => Math.min(relay.counts.up.dropped, relay.counts.down.dropped)
   const before = dropped()
   const lost = await Promise.all([soundLost(b, 'a', 250), soundLost(a, 'b', 250)])
   relay.conditions = {}
   expect(dropped() - before).toBeGreaterThan(30)
-  // Janus asks for a packet twice at most, which leaves some 3 %.
+  // Janus requests a packet at most twice, which leaves about 3% loss.
   expect(Math.max(...lost)).toBeLessThan(0.1)
 })
 
-test('the recordings play, as long as they ran: the one that was cut off, and the one over the bad line', async () => {
+test('recordings play at full length after a crash and over a poor connection', async () => {
   await bare.video.close(room)
   await expect.poll(() => Promise.all([a, b].map(stateOf))).toEqual(['ended', 'ended'])
   const ofA = (type: string) => bare.events.filter((event) => event.type === type && 'person' in event && event.person === 'a').length
-  // The page may hear of the end before the platform does.
+  // The page may see the room end before the server does.
   await expect.poll(() => ofA('joined') - ofA('left')).toBe(0)
   const stays = bare.events.flatMap((event) => (event.type === 'left' && event.person === 'a' ? event : []))
   const parts = () => bare.events.flatMap((event) => (event.type === 'recorded' ? event : []))
@@ -177,9 +180,9 @@ test('the recordings play, as long as they ran: the one that was cut off, and th
     const played = await b.evaluate((name) => window.bare.play(name), basename(path))
     expect(Math.abs(played.seconds - ran)).toBeLessThan(2)
     expect(played.seconds).toBeCloseTo(seconds, 0)
-    // On a busy machine a line may have dropped once more, and a part be too short for a picture.
+    // On a busy machine, an extra disconnect can leave a part too short to contain a frame.
     if (seconds > 3) expect(Math.min(played.frames, played.soundBytes)).toBeGreaterThan(0)
-    // Every frame is decoded, where ffprobe is installed.
+    // Decode every frame if ffprobe is installed.
     const probed = spawnSync('ffprobe', ['-v', 'error', '-count_frames', '-show_streams', path], { encoding: 'utf8' })
     if (probed.error === undefined) expect([probed.status, probed.stderr]).toEqual([0, ''])
   }

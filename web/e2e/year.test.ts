@@ -1,4 +1,6 @@
-/** The branch's year: what is missing this quarter is arranged with one touch, accepted, and then nothing is missing; the console shows it. */
+/**
+ * Yearly planning: the secretary accepts proposed gatherings for the quarter's open duties, and the committee publishes a theme-day kit.
+ */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { a11yViolations, type TestSite, saveScreenshot, createTestSite, toPage } from './testSite.ts'
 
@@ -8,14 +10,14 @@ beforeAll(async () => {
 })
 afterAll(() => site.close())
 
-test('the secretary has the rest of the quarter arranged and accepts it; the calendar of the branch holds it', async () => {
+test('the secretary accepts the proposed plan for the quarter, and it appears in the branch calendar', async () => {
   const page = await site.openAs('李阿普', '/')
   await page.goto(`${site.url}/year`)
   await page.locator('.year-line').first().waitFor()
   expect(await a11yViolations(page)).toEqual([])
   await saveScreenshot(page, 'mobile-year')
   const arrange = page.getByRole('link', { name: '最省事地安排好' })
-  // On the last days of a quarter everything may be planned already; then the year after is planned instead.
+  // Late in a quarter everything may already be planned. In that case, plan next year.
   if ((await arrange.count()) === 0) await page.getByRole('button', { name: '下一年' }).click()
   await page.locator('a[href^="/year/arrange"]').first().click()
   await page.locator('.proposal').first().waitFor()

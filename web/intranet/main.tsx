@@ -1,4 +1,7 @@
-/** The console of the intranet: the same, with other pages. It is built by itself, and nothing of it is in the extranet's build. */
+/**
+ * Entry point of the intranet console: the same console with different pages. It is built separately, so the extranet build contains no
+ * intranet code.
+ */
 import '../shared/polyfills.ts'
 import { Console } from '../console/Console.tsx'
 import zhConsole from '../shared/i18n/zh/console.json'

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { isOfThePhone } from './addresses.ts'
 
-describe('the service worker answers with the phone', () => {
+describe('the service worker serves the mobile app', () => {
   it.each([
     '/',
     '/meetings',

@@ -1,9 +1,9 @@
-/** The dot of `/services/life.birth` is part of a code. */
+/** Matches a file extension, except under `/services/`, where a dot is part of a procedure code (`life.birth`). */
 const isFile = /^(?!\/services\/).*\.[a-z0-9]{1,12}$/i
 
 /**
- * Is this address a page of the phone? The console, the screen, the page that checks passes, files and the addresses of machines are not.
- * Only for the service worker: what a page shares with it becomes a file of its own, and then no browser starts the worker.
+ * Returns true for pages of the mobile app, and false for the console, the big screen, the verification page, files and machine endpoints.
+ * Import this only from the service worker. Code shared with a page is bundled as a separate chunk, and then the worker fails to start.
  */
 export function isOfThePhone(pathname: string): boolean {
   return !/^\/(console|screen|verify|api|assets|health|ready|metrics)(\/|$)/.test(pathname) && !isFile.test(pathname)

@@ -32,7 +32,7 @@ void startFace({
   ),
 })
 
-// After the first page is there: what it needs without a network is fetched in the quiet time behind it.
+// Register after the first page has loaded, so that precaching for offline use does not delay it.
 if ('serviceWorker' in navigator) {
   window.addEventListener('load', () => void navigator.serviceWorker.register('/sw.js').catch(() => {}))
 }

@@ -1,14 +1,14 @@
 /**
- * The service worker: the second visit opens without a network.
+ * Service worker that lets the app open offline after the first visit.
  *
- * The shell (the page and every script and style of the phone) is kept when the app is installed; a new build brings a new shell,
- * and the one before stays until the next, because a page still open may need a part of it. What has a hash in its name never
- * changes and is answered from the store. Nothing of `/api` is ever kept here: data about people do not lie around in a cache.
+ * The app shell (the HTML page and all mobile scripts and styles) is cached on install. Each build has its own cache. The previous one is
+ * kept until the next build, because an open page may still need its chunks. Files with a hash in their name never change and are served
+ * from the cache. `/api` responses are never cached here, because they contain personal data.
  */
 
 import { isOfThePhone } from './addresses.ts'
 
-/** Addresses of the shell, written in by the build. */
+/** URLs of the app shell, injected by the build. */
 declare const SHELL: readonly string[]
 
 interface Lifecycle extends Event {
@@ -42,10 +42,10 @@ const worker = globalThis as unknown as Worker
 
 const page = '/'
 const prefix = 'shell '
-/** The hashes in the names say which build it is. */
+/** The hashed file names make the cache name unique to this build. */
 const name = prefix + SHELL.filter((address) => address.includes('/assets/')).join(' ')
 const kept = new Set(SHELL)
-/** The shell in use and the one before it. */
+/** The current shell and the previous one. */
 const keptShells = 2
 
 worker.addEventListener('install', (event) => {
@@ -82,7 +82,7 @@ async function forgetOldShells(): Promise<void> {
   await Promise.all(shells.slice(0, Math.max(0, shells.length - keptShells + 1)).map((each) => caches.delete(each)))
 }
 
-// What is pushed is the same for everybody: there is something. One notification stands for all that is unread.
+// The push message is the same for all users and only says that there is news. One notification covers all unread items.
 worker.addEventListener('push', (event) => {
   if (event.data === null) return
   const { title, body, href } = event.data.json() as Record<'title' | 'body', { zh: string; en: string }> & { href: string }

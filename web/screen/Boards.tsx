@@ -9,7 +9,7 @@ const boards = { party: '~/screen', governance: '~/screen/governance' }
 type Board = keyof typeof boards
 const desk = '~/screen/desk'
 
-/** From one board to the other, at the same place; nothing for a post that has one only. */
+/** Switches between dashboards for the same organisation. Hidden if the post has only one dashboard. */
 export function Boards({ post, organisationId, shown }: { post: Post; organisationId: string; shown: Board | 'desk' }) {
   const t = useT()
   const held = useOperation(

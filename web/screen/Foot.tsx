@@ -4,7 +4,7 @@ import { chooseTheme, useTheme } from '../shared/appearance.ts'
 import { useSession } from '../shared/session.tsx'
 import { useGo } from './steer/Way.tsx'
 
-/** The foot of every page: what the keys do, and the few things that can be chosen. */
+/** Page footer with keyboard hints and settings. */
 export function Foot({ hint = true }: { hint?: boolean }) {
   const t = useT()
   return (
@@ -45,7 +45,7 @@ function Switches() {
   )
 }
 
-/** Who looks at the screen, in which post; a choice when there are several. */
+/** Shows the user and the active post, with a selector if they have several. */
 function PostChoice() {
   const t = useT()
   const localize = useLocalize()

@@ -1,7 +1,7 @@
 import { useT } from '../shared/i18n.ts'
 import { Foot } from './Foot.tsx'
 
-/** For those whose post sees no overview: it says which posts do, and the foot lets them choose another or sign out. */
+/** Shown if the active post may not see any dashboard. It names the posts that may; the footer offers to switch posts or sign out. */
 export function NoPost() {
   const t = useT()
   return (

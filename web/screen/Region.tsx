@@ -6,7 +6,7 @@ interface RegionProps {
   children: ReactNode
 }
 
-/** A part that scrolls by itself. It takes the focus, so that arrows scroll it too. */
+/** A scrollable section. It is focusable, so that arrow keys can scroll it. */
 export function Region({ className, label, children }: RegionProps) {
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- what scrolls must be reachable by keyboard (WCAG 2.1.1)

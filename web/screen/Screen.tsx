@@ -1,4 +1,4 @@
-/** The screen of a command centre or a village lobby: from the organisation of the post down to one record. */
+/** Routes of the big screen in a command centre or village lobby. Users drill down from their organisation to a single record. */
 import { lazy } from 'react'
 import { Redirect, Route, Router, Switch } from 'wouter'
 import { holds } from '#contract/roles'
@@ -49,7 +49,7 @@ function Pages() {
           <DeskBoard post={post} />
         </Route>
       )}
-      {/* The life of party organisations is not for the government's offices. */}
+      {/* Government offices may not see party activity data. */}
       {!holds(post.role, 'read:overview') && (
         <Route>
           <Redirect to="/governance" replace />

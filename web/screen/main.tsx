@@ -9,7 +9,7 @@ import './screen.css'
 startBranding()
 void startFace({
   name: 'screen',
-  // A command centre is dark unless somebody chose otherwise.
+  // Command centres use the dark theme by default.
   unchosen: 'dark',
   zh: { shared: zhShared, screen: zhScreen },
   english: async () => ({

@@ -1,4 +1,4 @@
-/** A text as a QR code: black on white whatever the theme, with the quiet edge that readers need. */
+/** Renders text as a QR code, black on white in every theme, with the quiet zone that scanners need. */
 import qrcode from 'qrcode'
 
 const quiet = 4
@@ -6,7 +6,7 @@ const quiet = 4
 interface CodePictureProps {
   text: string
   label: string
-  /** How much of a damaged code can be mended: M 15 %, L 7 %. */
+  /** Error correction level: M recovers 15% of a damaged code, L 7%. */
   level?: 'L' | 'M'
 }
 

@@ -1,4 +1,4 @@
-/** In the demo: one quiet line above every page says that it is one. Nothing elsewhere. */
+/** A banner shown above every page in demo mode. */
 import { useT } from './i18n.ts'
 import { useSession } from './session.tsx'
 

@@ -1,4 +1,4 @@
-/** Before signing out deletes what has not been sent: what would be lost, and the way to keep it. */
+/** Warns that signing out deletes unsent commands, and lets the user cancel. */
 import { useT } from './i18n.ts'
 
 export function Leaving({ count, stay, leave }: { count: number; stay: () => void; leave: () => void }) {

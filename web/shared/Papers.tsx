@@ -1,4 +1,4 @@
-/** Papers that belong to a record, each opened by one press beside the page. */
+/** Lists a gathering's attachments. Each opens in a new tab. */
 import { useState } from 'react'
 import { getGatheringFile } from '#contract/party-life/meetings'
 import { callForFile, type Problem } from './client.ts'
@@ -15,7 +15,7 @@ export function Papers({ gathering }: PapersProps) {
 
   async function open(fileId: string) {
     setProblem(null)
-    // Opened before the file is there, since a browser blocks what does not follow a press at once.
+    // Open the tab before the download, because browsers block pop-ups that do not directly follow a click.
     const beside = window.open('', '_blank')
     try {
       const params = { organisationId: gathering.organisationId, gatheringId: gathering.id, fileId }

@@ -1,4 +1,4 @@
-/** A link to an address of the platform, as notices carry it. What this face does not show is opened on the other. */
+/** A link to a server-provided path, such as in a notification. If this app has no such page, the link loads the other app. */
 import type { ReactNode } from 'react'
 import { Link } from 'wouter'
 
@@ -9,7 +9,7 @@ export interface PlaceLinkProps {
   children: ReactNode
 }
 
-/** @param path the page of this face; null where it has none */
+/** @param path the matching route in this app, or null if there is none */
 export function PlaceLinkTo({ path, href, children, ...link }: PlaceLinkProps & { path: string | null }) {
   return path === null ? (
     <a href={href} {...link}>

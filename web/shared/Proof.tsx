@@ -1,4 +1,4 @@
-/** Proving once more that it is me, before a sensitive act: a code to my own phone, or my password. The act then goes on by itself. */
+/** Asks for an SMS code or the password before a sensitive action (step-up authentication). The action then continues automatically. */
 import { type FormEvent, useEffect, useId, useRef, useState } from 'react'
 import { prove, requestProof } from '#contract/portal/identity'
 import { provideProof } from './client.ts'

@@ -1,4 +1,4 @@
-/** Signing in: phone and code, or password; in the demo its people, one tap each. The same page for all three faces. */
+/** The sign-in page of all three apps: phone number with an SMS code or a password. In demo mode it also lists one-tap demo users. */
 import { lazy, Suspense, useId, useState, type FormEvent, type ReactNode } from 'react'
 import { listDemoPeople, requestCode, signIn } from '#contract/portal/identity'
 import { Logo } from './branding.tsx'
@@ -18,13 +18,13 @@ const Activate = lazy(async () => ({ default: (await import('./Activate.tsx')).A
 
 interface SignInProps {
   face: 'mobile' | 'console' | 'screen'
-  /** Somebody was signed in here until a moment ago, and did not sign out here. */
+  /** True if the previous session ended without a sign-out on this device. */
   ended?: boolean
   above?: ReactNode
   onSignedIn: () => void
 }
 
-/** The device as its owner would call it: `Android · WeChat`, `iPhone · Safari`. */
+/** Returns a readable device name, such as `Android · WeChat` or `iPhone · Safari`. */
 function deviceName(): string {
   const said = navigator.userAgent
   const first = (names: readonly (readonly [RegExp, string])[]) => names.find(([sign]) => sign.test(said))?.[1]
@@ -56,14 +56,14 @@ export function SignIn({ face, ended = false, above, onSignedIn }: SignInProps) 
   const here = useOperation(listDemoPeople, {}).data
   const isInside = here?.zone === 'intranet'
   const [chosen, setWay] = useState<'code' | 'password'>('code')
-  // The intranet sends no codes; the people of its demo come in by one tap.
+  // The intranet sends no SMS codes. Its demo users still sign in with one tap.
   const hasCodes = !isInside && here?.withoutSms !== true
   const way = hasCodes ? chosen : 'password'
   // The QR code on a slip leads to `/?activate`.
   const [isActivating, setActivating] = useState(() => new URLSearchParams(location.search).has('activate'))
-  /** The end of the identity number, where several have left this telephone. */
+  /** The last four characters of the ID number, needed when several members share a phone number. */
   const [idEnd, setIdEnd] = useState('')
-  /** Of somebody who comes for the first time. */
+  /** Only first-time users enter a name. */
   const [name, setName] = useState('')
   const asking = useAction(requestCode)
   const entering = useAction(signIn)
@@ -76,7 +76,7 @@ export function SignIn({ face, ended = false, above, onSignedIn }: SignInProps) 
     onSignedIn()
   }
 
-  /** In the demo the code is shown and filled in. */
+  /** Requests an SMS code. In demo mode the code is displayed and filled in. */
   async function ask(number: string): Promise<string> {
     entering.reset()
     const { demoCode } = await asking.run({ body: { phone: number } })
@@ -94,7 +94,7 @@ export function SignIn({ face, ended = false, above, onSignedIn }: SignInProps) 
   function submit(event: FormEvent) {
     event.preventDefault()
     void (sent === undefined && way === 'code' ? ask(phone) : enter(phone, secret, way)).catch((error: unknown) => {
-      // A wrong end has spent the code.
+      // A wrong ID suffix uses up the code, so the user must request a new one.
       if (idEnd !== '' && error instanceof Problem && error.code === 'SIGN_IN_REFUSED') setSent(undefined)
     })
   }
@@ -192,7 +192,7 @@ export function SignIn({ face, ended = false, above, onSignedIn }: SignInProps) 
                   {problem.fields[0]?.message ?? problem.message}
                 </p>
               )}
-              {/* Said to everybody: which numbers are known here is nobody's business. */}
+              {/* Shown for every rejection, so that it does not reveal which numbers are registered. */}
               {problem?.code === 'SIGN_IN_REFUSED' && !isInside && <p className="sign-in-sent">{t('shared.signIn.notOpen')}</p>}
               <button type="submit" className="button" disabled={entering.busy || asking.busy}>
                 {t(sent === undefined && way === 'code' ? 'shared.signIn.ask' : 'shared.signIn.enter')}
@@ -251,7 +251,9 @@ export function SignIn({ face, ended = false, above, onSignedIn }: SignInProps) 
   )
 }
 
-/** The stories of the demo, those with somebody on this face first; in each its people in the order in which they act. Nothing outside the demo. */
+/**
+ * Lists demo users by scenario, in the order in which they act. Scenarios that use this app come first. Renders nothing outside demo mode.
+ */
 function DemoPeople({ face, busy, onChoose }: { face: SignInProps['face']; busy: boolean; onChoose: (phone: string) => void }) {
   const t = useT()
   const people = useOperation(listDemoPeople, {}).data?.items ?? []

@@ -1,6 +1,6 @@
 import type { Turn } from './tasks.ts'
 
-/** What waits, with how grave and how late it is. */
+/** Shows a task's title with its severity and overdue badges. */
 export const TurnTitle = ({ title, grave, late }: Pick<Turn, 'title' | 'grave' | 'late'>) => (
   <>
     {title} {grave !== undefined && <span className="flag bad">{grave}</span>}{' '}

@@ -1,9 +1,11 @@
-/** An error that nobody expected: a sentence and a way on instead of a white page. Around everything a face shows, signing in included. */
+/**
+ * The error boundary around each app, including its sign-in page. Shows a message, a retry button and a home link instead of a blank page.
+ */
 import { Component, type ReactNode } from 'react'
 import { useT } from './i18n.ts'
 
 interface UnexpectedProps {
-  /** Where the face begins. */
+  /** Path of the app's home page. */
   home: string
   children: ReactNode
 }

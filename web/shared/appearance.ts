@@ -1,4 +1,4 @@
-/** Light or dark, and elder mode: chosen once, remembered on this device, set on the page before it is drawn. */
+/** The theme and large-text mode. Both are stored on the device and applied before the first render. */
 import { useSyncExternalStore } from 'react'
 import { saveLocal, loadLocal } from './device.ts'
 
@@ -8,7 +8,7 @@ export type ThemeChoice = Theme | 'system'
 const listeners = new Set<() => void>()
 const systemIsDark = () => matchMedia('(prefers-color-scheme: dark)').matches
 
-/** What a face shows to those who have chosen nothing. */
+/** The app's theme for users who have not chosen one. */
 let unchosen: ThemeChoice = 'system'
 
 const choice = (): ThemeChoice => {
@@ -29,7 +29,10 @@ function apply(): void {
   for (const listener of listeners) listener()
 }
 
-/** Sets the looks; call it before the first page is drawn. @param ifUnchosen for those who have chosen nothing */
+/**
+ * Applies the stored appearance. Call it before the first render.
+ * @param ifUnchosen the theme for users who have not chosen one
+ */
 export function startLooks(ifUnchosen: ThemeChoice = 'system'): void {
   unchosen = ifUnchosen
   matchMedia('(prefers-color-scheme: dark)').addEventListener('change', apply)
@@ -51,9 +54,9 @@ function subscribe(listener: () => void): () => void {
   return () => listeners.delete(listener)
 }
 
-/** The theme in force. */
+/** Returns the active theme. */
 export const useTheme = (): Theme => useSyncExternalStore(subscribe, theme)
-/** What was chosen; `system` follows the device. */
+/** Returns the theme setting. `system` follows the device. */
 export const useThemeChoice = (): ThemeChoice => useSyncExternalStore(subscribe, choice)
-/** Is elder mode on? */
+/** Returns whether large-text mode is on. */
 export const useLargeText = (): boolean => useSyncExternalStore(subscribe, elder)

@@ -1,24 +1,24 @@
-/** The typed client: an operation of the contract and its input become a request, its answer or a `Problem`. */
+/** The typed API client. Turns a contract operation and its input into a request, and returns the response or throws a `Problem`. */
 import type { z } from 'zod'
 import { nodeHeader } from '#contract/node'
 import type { Operation, ReturnsOf } from '#contract/operation'
 import { deviceId, loadLocal } from './device.ts'
 import { currentLanguage, translate } from './i18n.ts'
 
-/** What an operation takes; a part it does not declare is not asked for. */
+/** An operation's input. Only the parts that the operation declares are required. */
 export type Input<O> =
   O extends Operation<infer P, infer Q, infer B, infer _R>
     ? (z.ZodType extends P ? unknown : { params: z.input<P> }) &
         (z.ZodType extends Q ? unknown : { query?: z.input<Q> }) &
         (z.ZodType extends B ? { body?: Blob } : { body: z.input<B> }) & {
-          /** Why the data are looked at; kept on record. */
+          /** The reason for accessing the data. It is stored in the audit log. */
           purpose?: string
-          /** Of the one record that is asked for. */
+          /** The secret that grants access to the requested record. */
           secret?: string
         }
     : never
 
-/** Why something was not done, in the reader's language (RFC 9457). `OFFLINE`: the platform was not reached, nothing was sent. */
+/** An API error (RFC 9457) with a message in the user's language. The code `OFFLINE` means that no usable response arrived. */
 export class Problem extends Error {
   readonly code: string
   readonly status: number
@@ -32,7 +32,7 @@ export class Problem extends Error {
     this.fields = fields
   }
 
-  /** What is wrong with one field, for example `body.title`; undefined when nothing is. */
+  /** Returns the error message for a field such as `body.title`, or undefined if it has none. */
   of(path: string): string | undefined {
     return this.fields.find((field) => field.path === path || field.path.startsWith(`${path}.`))?.message
   }
@@ -40,7 +40,10 @@ export class Problem extends Error {
 
 const signedOut = new Set<() => void>()
 
-/** Calls `listener` when the platform says that nobody is signed in on this device. @returns how to stop listening */
+/**
+ * Calls `listener` when the server responds with NOT_SIGNED_IN.
+ * @returns a function that unsubscribes
+ */
 export function onSignedOut(listener: () => void): () => void {
   signedOut.add(listener)
   return () => signedOut.delete(listener)
@@ -48,7 +51,10 @@ export function onSignedOut(listener: () => void): () => void {
 
 let askForProof: (() => Promise<boolean>) | undefined
 
-/** Gives the way in which somebody proves once more who they are; sensitive acts wait for it. @returns takes it back */
+/**
+ * Registers the re-authentication prompt. A request that fails with PROOF_NEEDED is retried if the prompt succeeds.
+ * @returns a function that unregisters it
+ */
 export function provideProof(way: () => Promise<boolean>): () => void {
   askForProof = way
   return () => {
@@ -56,7 +62,7 @@ export function provideProof(way: () => Promise<boolean>): () => void {
   }
 }
 
-/** What was heard of the platform: the `Date` of its answer, and when it was asked and answered by this device's clock. */
+/** A response's `Date` header, and the device times at which the request was sent (`asked`) and the response arrived (`answered`). */
 export interface Heard {
   date: string | null
   asked: number
@@ -65,7 +71,7 @@ export interface Heard {
 
 const hearing = new Set<(heard: Heard | undefined) => void>()
 
-/** Calls `listener` after every call: with what was heard, or undefined when the platform was not reached. */
+/** Calls `listener` after every request with its timing, or with undefined if the server was unreachable. */
 export function onHeard(listener: (heard: Heard | undefined) => void): void {
   hearing.add(listener)
 }
@@ -74,23 +80,26 @@ const tell = (heard: Heard | undefined) => {
   for (const listener of hearing) listener(heard)
 }
 
-/** Stands in for the platform where it is not reached; a face that works without a network brings one. */
+/** Serves requests while the server is unreachable. Apps with offline support register one. */
 export interface StandIn {
-  /** Does it stand in for this operation at all? */
+  /** Returns whether the operation is supported offline. */
   covers(operation: Operation): boolean
-  /** Is anything kept on this device? */
+  /** Resolves to whether the offline store is available. */
   ready(): Promise<boolean>
-  /** Was the platform not reached when it was last asked? */
+  /** Returns whether the last request failed to reach the server. */
   isAway(): boolean
-  /** What is kept for this question; undefined when nothing is. */
+  /** Returns the cached response, or undefined if there is none. */
   answer(operation: Operation, input: AnyInput): Promise<unknown>
-  /** The platform's answer with what was done here and has not arrived yet. */
+  /** Applies pending commands to a server response (optimistic update). */
   ahead(operation: Operation, input: AnyInput, answer: unknown): unknown
-  /** How much is written down and not yet known to have arrived. */
+  /** Returns the number of commands that the server has not acknowledged. */
   waiting(): number
-  /** Deletes everything kept here: the person signs out. */
+  /** Deletes all offline data. Called on sign-out. */
   forget(): Promise<void>
-  /** Writes down what is done and answers, as soon as it has arrived or it is clear that it will later. @throws Problem */
+  /**
+   * Queues a command. Resolves once it is delivered, or once it is clear that it must be sent later.
+   * @throws Problem
+   */
   act(operation: Operation, input: AnyInput): Promise<unknown>
 }
 
@@ -100,10 +109,10 @@ export function standInFor(given: StandIn): void {
   standIn = given
 }
 
-/** How much is written down on this device and not yet known to have arrived. */
+/** Returns the number of commands that the server has not acknowledged. */
 export const waitingHere = (): number => standIn?.waiting() ?? 0
 
-/** Deletes what is kept on this device, sent or not. */
+/** Deletes all offline data on this device, including unsent commands. */
 export const forgetHere = async (): Promise<void> => standIn?.forget()
 
 export interface AnyInput {
@@ -114,7 +123,7 @@ export interface AnyInput {
   secret?: string
 }
 
-/** The address of a call, with its parameters in place. */
+/** Builds an operation's URL from its path parameters and query. */
 export function addressOf(operation: Operation, { params = {}, query = {} }: AnyInput): string {
   const path = operation.path.replaceAll(/:(\w+)/g, (_, name: string) => encodeURIComponent(params[name] ?? ''))
   const given = Object.entries(query).filter(([, value]) => value !== undefined && value !== null && value !== '')
@@ -123,13 +132,16 @@ export function addressOf(operation: Operation, { params = {}, query = {} }: Any
 }
 
 interface CallOptions<O> {
-  /** Another post than the one in use. */
+  /** Overrides the current post for this request. */
   post?: string
-  /** Gets the platform's answer when what is kept here was given first. */
+  /** Receives the server's response if a cached one was returned first. */
   late?: (answer: ReturnsOf<O>) => void
 }
 
-/** Calls an operation; where the platform is not reached, what is kept on this device answers. @throws Problem */
+/**
+ * Calls an operation, falling back to offline data if the server is unreachable.
+ * @throws Problem
+ */
 export async function call<O extends Operation>(
   operation: O,
   input: Input<O>,
@@ -147,10 +159,13 @@ export async function call<O extends Operation>(
   return orKept(standIn, operation, input, asking, late)
 }
 
-/** A weak network is waited for so long before what is kept here is shown; its answer comes later. */
+/** How long to wait for a slow network before returning cached data. The server's response is delivered later. */
 const patienceMilliseconds = 1200
 
-/** The platform's answer, or what is kept here when it does not come soon. @throws Problem */
+/**
+ * Returns the server's response, or the cached one if the server is slow or unavailable.
+ * @throws Problem
+ */
 async function orKept<O>(
   from: StandIn,
   operation: Operation,
@@ -158,7 +173,7 @@ async function orKept<O>(
   asking: () => Promise<O>,
   late: (answer: O) => void = () => {},
 ): Promise<O> {
-  // Away: what is kept is shown at once, and the platform is asked behind it in case it can be reached after all.
+  // When offline, return cached data immediately and try the server in the background.
   const atOnce = from.isAway() ? await from.answer(operation, input) : undefined
   if (atOnce !== undefined) {
     setTimeout(() => void asking().then(late, () => {}), 0)
@@ -183,7 +198,10 @@ async function orKept<O>(
   }
 }
 
-/** Calls an operation that answers with a file. @throws Problem */
+/**
+ * Calls an operation that returns a file.
+ * @throws Problem
+ */
 export async function callForFile<O extends Operation>(operation: O, input: Input<O>): Promise<File> {
   return ask(operation, input, async (answer) => {
     const content = await answer.blob()
@@ -191,7 +209,7 @@ export async function callForFile<O extends Operation>(operation: O, input: Inpu
   })
 }
 
-/** The name of a file as its answer says it (RFC 5987); empty when it says none. */
+/** Parses the file name from a Content-Disposition header (RFC 5987). Returns an empty string if there is none. */
 function nameIn(disposition: string | null): string {
   try {
     return decodeURIComponent(/filename\*=UTF-8''([^;]+)/.exec(disposition ?? '')?.[1] ?? '')
@@ -202,21 +220,25 @@ function nameIn(disposition: string | null): string {
 
 let held: string | undefined
 
-/** What is asked and done from now on travels in this post; undefined: in the chosen one again. */
+/** Sends all further requests under this post. Pass undefined to return to the user's selected post. */
 export function travelIn(postId: string | undefined): void {
   held = postId
 }
 
-/** The post in which what is asked travels: the chosen one, or the one a page has to be asked in. */
+/** Returns the post used for requests: a page's override, or else the selected post. */
 export const postInUse = (): string | null => held ?? loadLocal('post')
 
-/** Who asks, in which post, on which device and in which language. */
+/** Returns the request headers for the device, language and post. */
 export function callerNow(inPost = postInUse()): Record<string, string> {
   const post: Record<string, string> = inPost === null || inPost === '' ? {} : { 'x-post': inPost }
   return { 'x-device-id': deviceId(), 'accept-language': currentLanguage(), ...post }
 }
 
-/** @param read reads the answer to its end: on a weak network it may stop in the middle, and then it was none. @throws Problem */
+/**
+ * Sends one HTTP request.
+ * @param read reads the whole body. A body that is cut off counts as OFFLINE.
+ * @throws Problem
+ */
 async function ask<O extends Operation, T>(
   operation: O,
   input: Input<O>,
@@ -255,7 +277,8 @@ async function ask<O extends Operation, T>(
 }
 
 /**
- * Calls an operation as nobody: without cookie, device or post, so that the platform cannot tell who asks. @throws Problem
+ * Calls an operation without cookies, device ID or post, so that the server cannot identify the caller.
+ * @throws Problem
  */
 export async function callAnonymously<O extends Operation>(operation: O, input: Input<O>): Promise<ReturnsOf<O>> {
   const { body, ...where } = input as AnyInput

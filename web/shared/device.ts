@@ -1,4 +1,7 @@
-/** What this device keeps for itself: its id, whose it was last, the chosen post, language, looks. Small words only, nothing about people. */
+/**
+ * Keys of the small values in localStorage: device ID, last account, selected post, language, appearance and so on. Never store personal
+ * data here.
+ */
 
 type Kept =
   | 'device'
@@ -25,7 +28,7 @@ const nameOf = (what: Kept) => `yigongli.${what}`
 export const isKiosk = typeof location !== 'undefined' && location.pathname.startsWith('/kiosk/')
 const forThisVisit = new Map<Kept, string | null>([['elder', 'yes']])
 
-/** What was kept, or null; a browser that keeps nothing (private mode) answers null. */
+/** Returns the stored value, or null if there is none or storage is unavailable (private mode). */
 export function loadLocal(what: Kept): string | null {
   try {
     return isKiosk ? (forThisVisit.get(what) ?? null) : localStorage.getItem(nameOf(what))
@@ -34,7 +37,7 @@ export function loadLocal(what: Kept): string | null {
   }
 }
 
-/** Called when the device becomes somebody else's, or nobody's. */
+/** Listeners called when the device's account is set or cleared. */
 export const ofAccount = new Set<() => void>()
 
 export function saveLocal(what: Kept, value: string | null): void {
@@ -43,21 +46,21 @@ export function saveLocal(what: Kept, value: string | null): void {
     else if (value === null) localStorage.removeItem(nameOf(what))
     else localStorage.setItem(nameOf(what), value)
   } catch {
-    // A browser that keeps nothing still works until the page is closed.
+    // Without storage, the app still works until the page is closed.
   }
   if (what === 'account') for (const listener of ofAccount) listener()
 }
 
 let id: string | undefined
 
-/** The id of this device, made once; a session works on this device only. */
+/** Returns this device's ID, creating it on first use. A session is valid only with this ID. */
 export function deviceId(): string {
   id ??= loadLocal('device') ?? newId()
   saveLocal('device', id)
   return id
 }
 
-/** A new id for something this device makes (UUIDv7: sorted by time), so that sending twice is the same record once. */
+/** Generates a UUIDv7 (sorted by time). Creating IDs on the client makes a repeated request idempotent. */
 export function newId(): string {
   const bytes = crypto.getRandomValues(new Uint8Array(16))
   let time = Date.now()

@@ -1,7 +1,7 @@
-/** Six digits as people read them out: `123 456`. */
+/** Formats six digits for reading aloud: `123 456`. */
 export const inHalves = (digits: string): string => `${digits.slice(0, 3)} ${digits.slice(3)}`
 
-/** The number in what was typed or pasted: `+86 199 0000 0005`. */
+/** Extracts the 11-digit phone number from input such as `+86 199 0000 0005`. */
 export const phoneIn = (text: string): string =>
   text
     .replaceAll(/\D/g, '')

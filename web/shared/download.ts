@@ -1,10 +1,12 @@
-/** Files the platform writes, handed over: kept on this device under their own name, or given to another app where the device can do that. */
+/** Saves server-generated files to the device, or shares them with another app where supported. */
 import { useMutation } from '@tanstack/react-query'
 import type { Problem } from './client.ts'
 
 /**
- * Fetching a file and handing it over. `take` begins, `taking` says which one is on its way, `problem` why the last one was not there.
- * @param fetch which file there is for what was pressed @param hand where it goes; may take as long as the person
+ * Fetches a file and saves or shares it. `take` starts a download, `taking` is the argument of the running download, and `problem` is the
+ * last error.
+ * @param fetch fetches the file for the argument of `take`
+ * @param hand receives the file; may wait for the user
  */
 export function useFile<Which>(fetch: (which: Which) => Promise<File>, hand: (file: File) => unknown = keepFile) {
   const { mutate, isPending, variables, error } = useMutation<unknown, Problem, Which>({
@@ -13,7 +15,7 @@ export function useFile<Which>(fetch: (which: Which) => Promise<File>, hand: (fi
   return { take: mutate, taking: isPending ? variables : undefined, problem: error }
 }
 
-/** Keeps a file among the device's downloads. */
+/** Saves a file to the device's downloads. */
 export function keepFile(file: File): void {
   const url = URL.createObjectURL(file)
   const link = document.createElement('a')
@@ -22,11 +24,11 @@ export function keepFile(file: File): void {
   document.body.append(link)
   link.click()
   link.remove()
-  // The browser has begun to read it by then.
+  // By then the browser has started to read the file.
   setTimeout(() => URL.revokeObjectURL(url), 60_000)
 }
 
-/** Can this device hand files to other apps? */
+/** Returns whether this device can share files with other apps. */
 export function canShare(): boolean {
   try {
     return 'canShare' in navigator && navigator.canShare({ files: [new File(['%PDF-'], 'a.pdf', { type: 'application/pdf' })] })
@@ -35,7 +37,7 @@ export function canShare(): boolean {
   }
 }
 
-/** Hands a file to another app; one who turns back has not failed. Where that is not allowed it is kept instead. */
+/** Shares a file with another app, or saves it if sharing fails. Cancelling is not an error. */
 export async function shareFile(file: File): Promise<void> {
   try {
     await navigator.share({ files: [file], title: file.name })

@@ -1,7 +1,7 @@
-/** Names in a sentence: the first few, and how many there are. */
+/** Formats a list of names as the first few and the total count. */
 import { useT } from './i18n.ts'
 
-/** @returns `(names, count)`: count is how many there are in all, where not all names are known */
+/** @returns a formatter `(names, count)`. Pass `count` if `names` is incomplete. */
 export function useFewNames(most = 2): (names: readonly string[], count?: number) => string {
   const t = useT()
   return (names, count = names.length) => {

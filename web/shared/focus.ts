@@ -1,15 +1,18 @@
 /**
- * One's place on the page. When a button is gone after it was pressed, the focus would fall to nowhere, and whoever uses keys or hears the page would
- * begin again at the top: it goes to what now stands in its place.
+ * Focus management. When a pressed button disappears, keyboard and screen reader users would have to restart at the top of the page. Focus
+ * moves to the nearest element that matches this selector instead.
  */
 const usable = ':is(a[href], button, summary, [tabindex="0"]):not(:disabled)'
 
-/** Remembers where the focus is. @returns goes on there, when nothing else has taken the focus since */
+/**
+ * Remembers the focused element and its ancestors.
+ * @returns a function that restores focus nearby, unless another element has taken it
+ */
 export function holdPlace(): () => void {
   const way: HTMLElement[] = []
   for (let at = document.activeElement; at instanceof HTMLElement && at !== document.body; at = at.parentElement) way.push(at)
   return () =>
-    // After the page has been drawn anew, and a sheet closed.
+    // Wait until the page has re-rendered and any bottom sheet has closed.
     void setTimeout(() => {
       if (document.activeElement !== document.body) return
       const there = way.filter((element) => element.isConnected)
@@ -21,16 +24,16 @@ export function holdPlace(): () => void {
     })
 }
 
-/** For so long what is wrong may still be drawn: a second, and longer on a slow phone. */
+/** How many frames to wait for an error to render: one second, or longer on a slow phone. */
 const mostFrames = 60
 
-/** Brings what is wrong into sight: it may stand far above the button that was pressed. */
+/** Scrolls the first error into view, because it may be far above the submit button. */
 export function showWrong(): void {
   const show = (frames: number) => {
     const wrong = document.querySelector('[aria-invalid="true"], .bad[role="alert"]')
     if (wrong !== null) wrong.scrollIntoView({ block: 'center' })
     else if (frames > 0) requestAnimationFrame(() => show(frames - 1))
   }
-  // In the first frame the page is drawn anew.
+  // Skip the first frame, in which the page re-renders.
   requestAnimationFrame(() => requestAnimationFrame(() => show(mostFrames)))
 }

@@ -1,10 +1,10 @@
-/** Words of the interface: Chinese first, English complete. English is fetched only by those who read it. */
+/** UI translations. Chinese is the default. English is complete and is loaded only when selected. */
 import { useSyncExternalStore } from 'react'
 import type { Words as Word } from '#contract/vocabulary'
 import { saveLocal, loadLocal } from './device.ts'
 
 export type Language = 'zh' | 'en'
-/** Words by name space: `shared`, and the one of the face. */
+/** Translations by namespace: `shared` and the app's own. */
 export type Translations = Record<string, object>
 
 /** The dotted paths of the texts in a JSON object, without the plural suffixes `_one` and `_other`. */
@@ -27,7 +27,7 @@ export const dynamicKey = (key: `${string}.${string}`): TranslationKey => key as
 const listeners = new Set<() => void>()
 let language: Language = loadLocal('language') === 'en' ? 'en' : 'zh'
 let fetchEnglish: () => Promise<Translations> = () => Promise.resolve({})
-/** Each text by its whole key: `screen.title`. */
+/** Texts by full key, such as `screen.title`. */
 const texts = { zh: new Map<string, string>(), en: new Map<string, string>() }
 let hasEnglish = false
 /** The installation's display name; undefined while it uses the product's. */
@@ -41,23 +41,23 @@ function learn(spoken: Language, words: object, prefix = ''): void {
 
 export const currentLanguage = (): Language => language
 
-/** Starts the words of a face. Call it once, before the first page is drawn. */
+/** Initialises an app's translations. Call it once, before the first render. */
 export async function startWords(zh: Translations, english: () => Promise<Translations>): Promise<void> {
   fetchEnglish = english
   learn('zh', zh)
   await setLanguage(language)
 }
 
-/** Words that come with their pages. */
+/** Adds translations that are loaded together with their pages. */
 export function addTranslations(zh: Translations, en: Translations): void {
   learn('zh', zh)
   learn('en', en)
 }
 
-/** A word that was added, in both languages. */
+/** Returns a loaded translation in both languages. */
 export const wordsOf = (key: TranslationKey): Word => ({ zh: texts.zh.get(key) ?? key, en: texts.en.get(key) ?? key })
 
-/** Changes the language at once; remembered on this device. */
+/** Switches the language and stores the choice on this device. */
 export async function setLanguage(to: Language): Promise<void> {
   if (to === 'en' && !hasEnglish) {
     learn('en', await fetchEnglish())
@@ -82,10 +82,13 @@ function subscribe(listener: () => void): () => void {
   return () => listeners.delete(listener)
 }
 
-/** The language of the page; the page is drawn again when it changes. */
+/** Returns the current language and re-renders when it changes. */
 export const useLanguage = (): Language => useSyncExternalStore(subscribe, currentLanguage)
 
-/** The text of a key with its `{{places}}` filled in. `count` chooses `key_one` or `key_other` where they exist; Chinese has no singular. */
+/**
+ * Returns a key's text with its `{{placeholders}}` filled in. `count` selects `key_one` or `key_other` if they exist. Chinese has no
+ * singular.
+ */
 function textOf(key: string, values: Record<string, unknown>): string {
   if (key === 'shared.name' && appName !== undefined) return appName
   const number = language === 'en' && values['count'] === 1 ? 'one' : 'other'
@@ -95,17 +98,17 @@ function textOf(key: string, values: Record<string, unknown>): string {
   )
 }
 
-/** A word outside a component: of the pages by its key, or of a vocabulary by its value. */
+/** Translates a key or a `{ zh, en }` label. Use it outside components. */
 export const translate = (which: TranslationKey | Word, values: Record<string, unknown> = {}): string =>
   typeof which === 'string' ? textOf(which, values) : which[language]
 
-/** The words: `t('screen.title')`, `t('screen.fresh', { seconds })`, `t(leaveReasons.words[reason])`. */
+/** Returns the translate function: `t('screen.title')`, `t('screen.fresh', { seconds })`, `t(leaveReasons.words[reason])`. */
 export function useT(): typeof translate {
   useSyncExternalStore(subscribe, () => `${language} ${appName ?? ''}`)
   return translate
 }
 
-/** A sentence of the platform in the reader's language. */
+/** Returns a function that picks the user's language from a `{ zh, en }` text. */
 export function useLocalize(): (sentence: { zh: string; en: string }) => string {
   const spoken = useLanguage()
   return (sentence) => sentence[spoken]

@@ -7,7 +7,10 @@ import { setEnteredSchedules } from '#rules'
 import { addressOf } from './client.ts'
 import { saveLocal, loadLocal } from './device.ts'
 
-/** The last answer of a public operation, kept in local storage. @param onValue runs before subscribers hear of a new value */
+/**
+ * Caches the last response of a public operation in localStorage.
+ * @param onValue runs before subscribers are notified of a new value
+ */
 function stored<O extends Operation>(name: 'region' | 'holidays', operation: O, onValue?: (value: ReturnsOf<O>) => void) {
   const listeners = new Set<() => void>()
   let value: ReturnsOf<O> | undefined
@@ -29,7 +32,7 @@ function stored<O extends Operation>(name: 'region' | 'holidays', operation: O, 
     } catch {
       saveLocal(name, null)
     }
-    // Not through `call`, which gives the device an id and so makes the next start look for a session.
+    // Avoid `call`: it assigns a device ID, which makes the next start look for a session.
     const answer = await fetch(addressOf(operation, {}))
     if (answer.ok) set(await answer.text())
   }
@@ -71,7 +74,10 @@ export function useRegion(): Region | undefined {
 /** Is the area in the installation's province? */
 export const isInProvince = (areaCode: string): boolean => areaCode.slice(0, 2) === region.get()?.province.code
 
-/** Refreshes the schedules that `#rules` counts with. @returns a value that changes when they do, for the dependencies of a memo */
+/**
+ * Refreshes the holiday schedules that `#rules` uses.
+ * @returns a value that changes with them, for use as a memo dependency
+ */
 export function useHolidaySchedules(): ReturnsOf<typeof listHolidaySchedules> | undefined {
   useEffect(() => void holidays.refresh(), [])
   return useSyncExternalStore(holidays.subscribe, holidays.get)

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 
-/** A value as it stands; where it is an address on the web, such as that of a film, it can be pressed. */
+/** Renders a URL, such as a film's, as a link. Other values are returned unchanged. */
 export const linked = (value: ReactNode): ReactNode =>
   typeof value === 'string' && /^https?:\/\/\S+$/.test(value) ? (
     <a href={value} target="_blank" rel="noreferrer">

@@ -1,12 +1,15 @@
-/** What just happened below an organisation, as it happens: server-sent events that resume by themselves where they were cut. */
+/** The live activity feed of an organisation's subtree, over server-sent events that resume automatically after a disconnect. */
 import type { z } from 'zod'
 import { followHappenings, type Happening } from '#contract/portal/overview'
 import { addressOf } from './client.ts'
 import { deviceId, loadLocal } from './device.ts'
 
-/** Calls `listener` for each event until stopped. @returns how to stop */
+/**
+ * Calls `listener` for each event.
+ * @returns a function that unsubscribes
+ */
 export function follow(organisationId: string, listener: (happening: z.output<typeof Happening>) => void): () => void {
-  // An EventSource can set no headers, so device and post stand in the address.
+  // An EventSource cannot set headers, so the device and post go in the URL.
   const address = addressOf(followHappenings, { params: { organisationId }, query: { device: deviceId(), post: loadLocal('post') } })
   let source: EventSource
   let timer: ReturnType<typeof setTimeout> | undefined
@@ -16,7 +19,7 @@ export function follow(organisationId: string, listener: (happening: z.output<ty
       listener(JSON.parse((event as MessageEvent<string>).data) as z.output<typeof Happening>),
     )
     source.addEventListener('error', () => {
-      // The browser opens a cut stream again by itself, but gives a refused one up (a proxy during an update): ask again, not all at once.
+      // The browser reconnects a dropped stream, but not a rejected one (for example by a proxy during an update). Retry with jitter.
       if (source.readyState === EventSource.CLOSED) timer = setTimeout(open, 3000 + Math.random() * 5000)
     })
   }

@@ -1,18 +1,18 @@
-/** What is laid down for the county one acts in, so that rules judged on this device read as they do there. */
+/** Loads a county's rule overrides, so that rules evaluated on this device use them too. */
 import { useEffect } from 'react'
 import { listProvisions } from '#contract/directory/provisions'
 import { useOperation } from './query.ts'
 import { useSession } from './session.tsx'
 
-/** The county one acts in, by its six-digit code; undefined for somebody who belongs nowhere. */
+/** Returns the six-digit code of the user's county, or undefined for a user with no post or membership. */
 export function useCounty(): string | undefined {
   const { me, post } = useSession()
   return post?.county ?? me.member?.county
 }
 
 /**
- * Holds the local provisions for the rules on this page; nothing is drawn. The rules are many words: fetched only where something is laid down.
- * @param county of what is looked at; without, the one one acts in
+ * Applies local rule overrides while mounted and renders nothing. The rules bundle is large, so it is loaded only if there are overrides.
+ * @param county the county of the viewed record; defaults to the user's
  */
 export function LocalRules({ county }: { county?: string }): null {
   const own = useCounty()

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { ethnicities } from '#contract/codes'
 import { optionsInOrder } from './options.ts'
 
-test('codes go by number, and other options stay as they were written', () => {
+test('numeric codes are sorted by value, and other options keep their order', () => {
   expect(optionsInOrder(ethnicities.words)[0]?.[1].zh).toBe('汉族')
   expect(optionsInOrder({ YES: 1, NO: 2 }).map(([key]) => key)).toEqual(['YES', 'NO'])
 })

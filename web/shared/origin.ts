@@ -1,9 +1,9 @@
-/** Whether this page came through a station node, whose address opens inside its station only (docs/adr/0031). */
+/** Detects whether a station node served this page. A node's URL works only inside its station (docs/adr/0031). */
 import { nodeCookie } from '#contract/node'
 
 const behind = (): string | undefined => new RegExp(`(?:^|; )${nodeCookie}=([^;]+)`).exec(document.cookie)?.[1]
 
-/** The platform's own address, for whatever is printed or scanned. */
+/** Returns the central server's origin, for URLs that are printed or scanned. */
 export const platformOrigin = (): string => decodeURIComponent(behind() ?? location.origin)
 
 export const isAtNode = (): boolean => platformOrigin() !== location.origin

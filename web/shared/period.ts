@@ -1,4 +1,4 @@
-/** A period as people say it. @param period `2026-11` → 11月, `2026-Q4` → 第四季度, `2026` → 2026年 */
+/** Formats periods for display: `2026-11` → 11月, `2026-Q4` → 第四季度, `2026` → 2026年. */
 import { dynamicKey, type useT } from './i18n.ts'
 
 export function periodName(period: string, t: ReturnType<typeof useT>): string {
@@ -9,7 +9,7 @@ export function periodName(period: string, t: ReturnType<typeof useT>): string {
   return t('shared.period.year', { year: period.slice(0, 4) })
 }
 
-/** The same with its year, where several years stand in one list: 2026年第四季度. */
+/** Formats a period with its year, such as 2026年第四季度, for lists that span several years. */
 export function periodInYear(period: string, t: ReturnType<typeof useT>): string {
   return period.length === 4 ? periodName(period, t) : t('shared.period.of', { year: period.slice(0, 4), name: periodName(period, t) })
 }

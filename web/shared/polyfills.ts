@@ -1,4 +1,7 @@
-/** What the oldest browsers lack of the language, and only that: `npm run check` names what is missing here. The first import of every face. */
+/**
+ * Only the language polyfills that the oldest supported browsers need. `npm run check` reports missing ones. Every app imports this file
+ * first.
+ */
 import 'core-js/modules/es.array.at'
 import 'core-js/modules/es.array.find-last'
 import 'core-js/modules/es.array.to-reversed'

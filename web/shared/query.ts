@@ -1,4 +1,4 @@
-/** Data of the platform in components: reading with `useOperation`, doing with `useAction`. */
+/** React hooks for the API: `useOperation` reads data and `useAction` changes it. */
 import {
   QueryClient,
   useInfiniteQuery,
@@ -12,7 +12,10 @@ import type { Operation, ReturnsOf } from '#contract/operation'
 import { call, type Input, Problem } from './client.ts'
 import { holdPlace, showWrong } from './focus.ts'
 
-/** One for each face. An answer is fresh for a few seconds; a lost connection is tried again, a refusal is not. */
+/**
+ * Creates an app's query client. Responses stay fresh for a few seconds. Connection failures and 503s are retried, and other errors are
+ * not.
+ */
 export function newQueryClient(): QueryClient {
   return new QueryClient({
     defaultOptions: {
@@ -28,28 +31,28 @@ export function newQueryClient(): QueryClient {
 }
 
 interface ReadOptions {
-  /** Ask only when there is something to ask for. */
+  /** Set to false to skip the request. */
   enabled?: boolean
-  /** Milliseconds after which it is asked again. */
+  /** The polling interval in milliseconds. */
   refetchInterval?: number
-  /** Milliseconds for which an answer serves a page that is opened again. */
+  /** How many milliseconds a cached response is reused without a refetch. */
   staleTime?: number
-  /** Show the answer to the last question until the new one is there (typing in a search field). */
+  /** Keeps the previous response visible while the next loads, for example while the user types a search. */
   keep?: boolean
 }
 
-/** A question to the platform, for the store of what was answered. */
+/** Builds the query key and fetch function for an operation. */
 const question = <O extends Operation>(operation: O, input: Input<O>): UseQueryOptions<ReturnsOf<O>, Problem> => ({
   queryKey: [operation.id, input],
   queryFn: ({ signal, client, queryKey }) =>
     call(operation, input, signal, { late: (answer) => void client.setQueryData(queryKey, answer) }),
 })
 
-/** Asks before the page that needs the answer is drawn. */
+/** Prefetches an operation before the page that needs it renders. */
 export const askAhead = <O extends Operation>(queries: QueryClient, operation: O, input: Input<O>): Promise<void> =>
   queries.prefetchQuery(question(operation, input))
 
-/** The answer of an operation that reads. Asked again when the input changes, and after every action. */
+/** Loads a read operation. It refetches when the input changes and after every action. */
 export function useOperation<O extends Operation>(operation: O, input: Input<O>, { keep, ...options }: ReadOptions = {}) {
   return useQuery<ReturnsOf<O>, Problem>({
     ...question(operation, input),
@@ -63,7 +66,7 @@ interface Page<Row = unknown> {
   next: string | null
 }
 
-/** All pages read so far, and their rows one after the other. */
+/** All pages loaded so far, and their rows in one list. */
 export interface Pages<Answer> {
   pages: Answer[]
   items: Answer extends Page<infer Row> ? Row[] : never
@@ -74,7 +77,7 @@ const together = <Answer>({ pages }: { pages: Answer[] }): Pages<Answer> => ({
   items: pages.flatMap((page) => (page as Page).items) as Pages<Answer>['items'],
 })
 
-/** The answer of an operation that gives pages: all rows read so far, and `fetchNextPage`. `input` is without the cursor. */
+/** Loads a paged operation. Returns the rows so far and `fetchNextPage`. Leave the cursor out of `input`. */
 export function usePagedOperation<O extends Operation>(
   operation: O,
   input: Input<O>,
@@ -93,10 +96,13 @@ export function usePagedOperation<O extends Operation>(
   })
 }
 
-/** Doing something. `run` answers or throws the Problem, which also stands in `problem`; afterwards everything shown is read again. */
+/** Runs a write operation, then refetches all queries. `run` returns the response or throws a Problem, which is also set in `problem`. */
 export const useAction = <O extends Operation>(operation: O) => useAsyncAction<Input<O>, ReturnsOf<O>>((input) => call(operation, input))
 
-/** Doing something that takes more than one call, in the same way. @param work throws only a Problem */
+/**
+ * Like `useAction`, for work that makes several calls.
+ * @param work must throw only Problems
+ */
 export function useAsyncAction<In, Out>(work: (input: In) => Promise<Out>) {
   const queries = useQueryClient()
   const { mutateAsync, isPending, error, reset } = useMutation<Out, Problem, In, () => void>({
@@ -105,7 +111,7 @@ export function useAsyncAction<In, Out>(work: (input: In) => Promise<Out>) {
     onSuccess: () => queries.invalidateQueries(),
     onError({ code }) {
       showWrong()
-      // What now waits for another person was written down too.
+      // This error still created an approval request, so refetch.
       return code === 'AGREEMENT_NEEDED' ? queries.invalidateQueries() : undefined
     },
     onSettled: (_done, _problem, _input, goOn) => goOn?.(),
@@ -113,5 +119,5 @@ export function useAsyncAction<In, Out>(work: (input: In) => Promise<Out>) {
   return { run: mutateAsync, busy: isPending, problem: error, reset }
 }
 
-/** Is anything being sent from this page? What is done upon a version waits for it, or it would be done upon the one before. */
+/** Returns whether any mutation is running. Actions that send a version must wait, or they would send a stale one. */
 export const useSending = (): boolean => useIsMutating() > 0

@@ -1,9 +1,9 @@
-/** What a form asks, as data. Each face draws it with its own fields, so that a question is written once for phone and console. */
+/** Declarative form questions. Each is defined once, and the phone app and the console render it with their own fields. */
 import { type ReactElement, type ReactNode, useState } from 'react'
 import type { Vocabulary } from '#contract/vocabulary'
 import { translate } from './i18n.ts'
 
-/** Options and what each is called; a vocabulary brings its own words. */
+/** Options with a label function, or a vocabulary, which has its own labels. */
 export type Named<Value extends string = string> =
   | { options: readonly Value[]; nameOf(this: void, value: Value): string }
   | { options: Vocabulary<Value>; nameOf?: never }
@@ -14,51 +14,51 @@ export const nameIn = <Value extends string>(named: Named<Value>, value: Value):
 export type Question<Value> = {
   label: string
   hint?: ReactNode
-  /** Takes the whole row at a desk. */
+  /** Spans the full row in the console. */
   wide?: boolean
-  /** Stands beside its short neighbours on the phone. */
+  /** Shares a row with adjacent short fields on the phone. */
   short?: boolean
-  /** The name of the answer in what is sent, where it has another there. */
+  /** The field's name in the request body, if it differs. */
   sentAs?: string
-  /** What else the answer changes. */
+  /** Returns other form values to update when this answer changes. */
   also?: (answer: string | null) => Partial<Value>
 } & (
   | { type: 'text'; longest: number; lines?: number; example?: string; dictated?: boolean }
   /** Digits only: a telephone number, a code. */
   | { type: 'digits'; longest: number }
-  /** How many: a whole number, never below nought. */
+  /** A non-negative integer. */
   | { type: 'count'; most?: number }
   | { type: 'password'; longest: number }
-  /** @property needed one is always there: clearing the field at a desk changes nothing */
+  /** @property needed the date is required, so clearing the field in the console has no effect */
   | { type: 'day'; needed?: boolean }
   | { type: 'yes/no' }
   /** A clock time, `19:30`. */
   | { type: 'time' }
   | (Named & {
       type: 'one of'
-      /** What stands for “none”, which is ''; without it one must be chosen. */
+      /** The label of the empty option (''). Without it, the user must choose an option. */
       none?: string
-      /** All in sight on the phone, for a few. */
+      /** Shows all options at once on the phone. Use it for short lists. */
       spread?: boolean
     })
-  /** A field of its own, which changes the answers itself. */
+  /** A custom field that updates the form values itself. */
   | { type: 'own'; field: ReactElement<object> }
 )
 
-/** Questions by the name of their answer, in their order; those not asked now are false. */
+/** Questions by field name, in display order. A hidden question is false. */
 export type Questions<Value> = { readonly [Name in keyof Value]?: Question<Value> | false }
 
-/** What is wrong with an answer. That nothing was chosen is said here: the platform would speak of ids. */
+/** Returns a field's error message. An empty selection gets a local message, because the server's would mention IDs. */
 export const wrongWith = <Value>({ type }: Question<Value>, answer: unknown, said: string | undefined): string | undefined =>
   said !== undefined && type === 'one of' && answer === '' ? translate('shared.record.choose') : said
 
-/** Where the platform says what is wrong with the answers. */
+/** Returns the paths under which the server reports errors for these questions. */
 export const pathsOf = (asks: object): string[] =>
   Object.entries(asks as Record<string, { sentAs?: string } | false | undefined>).flatMap(([name, question]) =>
     question ? [`body.${question.sentAs ?? name}`] : [],
   )
 
-/** What is answered so far: a draft, or a form that forgets when it is closed. */
+/** A form's current values, from a saved draft or from component state. */
 export interface Answers<Value> {
   value: Value
   change: (part: Partial<Value>) => void
@@ -69,18 +69,18 @@ export function useAnswers<Value extends object>(first: Value | (() => Value)): 
   return { value, change: (part) => setValue((now) => ({ ...now, ...part })) }
 }
 
-/** Changes a list of what is being written, row by row. */
+/** Returns functions that edit a list of form rows. */
 export const rowsIn = <Row>(rows: readonly Row[], onRows: (rows: Row[]) => void) => ({
-  /** All of them, as they were before. */
+  /** Replaces all rows, for example to undo a change. */
   put: onRows,
-  /** @param at its place; at the end where none is given */
+  /** @param at the index; defaults to the end */
   add: (row: Row, at = rows.length) => onRows(rows.toSpliced(at, 0, row)),
   move: (row: Row, to: number) => onRows(rows.filter((each) => each !== row).toSpliced(to, 0, row)),
   set: (row: Row, part: Partial<Row>) => onRows(rows.map((each) => (each === row ? { ...each, ...part } : each))),
   remove: (row: Row) => onRows(rows.filter((each) => each !== row)),
 })
 
-/** Options that are people, groups or words of one's own: what each stands for, and what it is called. */
+/** Builds options from [value, label] pairs, such as people or groups. */
 export function among(named: Iterable<readonly [value: string, name: string]>): Named {
   const names = new Map(named)
   return { options: [...names.keys()], nameOf: (value) => names.get(value) ?? '' }

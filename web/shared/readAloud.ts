@@ -1,14 +1,14 @@
-/** Reading a text aloud in the reader's language with the voice of the device. */
+/** Reads text aloud in the user's language with the device's speech synthesis. */
 import { useEffect, useState } from 'react'
 import { useLanguage } from './i18n.ts'
 
-/** Slower than people talk; the end of a sentence is a pause. */
+/** Slightly slower than normal speech. */
 const rate = 0.9
 
-/** Some voices stop in the middle of a long text, so it is given sentence by sentence. */
+/** Splits text into sentences, because some voices stop partway through a long text. */
 const sentencesOf = (text: string) => text.split(/(?<=[。！？；.!?])\s*|\n+/).filter((sentence) => sentence.trim() !== '')
 
-/** Whether it is being read, and what begins or ends it; undefined where the device has no voice. */
+/** Returns the speaking state and a toggle, or undefined if the device has no speech synthesis. */
 export function useReading(text: string): { speaking: boolean; toggle: () => void } | undefined {
   const language = useLanguage()
   const [speaking, setSpeaking] = useState(false)

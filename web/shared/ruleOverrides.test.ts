@@ -1,10 +1,10 @@
-/** Given a prefecture's officer who looks at a branch, then its plan is made by what its county laid down, not by that of the prefecture alone. */
+/** When a prefecture officer views a branch, its plan must use the overrides of the branch's county as well as the prefecture's. */
 import { expect, test } from 'vitest'
 import { count } from '#rules'
 import { holdToo } from './ruleOverrides.ts'
 
-// Was: a page held what was laid down where its reader works, and judged every county below by that.
-test('what is laid down for the reader and for what they look at holds together', () => {
+// Regression: a page applied only the overrides of the user's own area to every county below it.
+test("overrides for the user's area and for the viewed area apply together", () => {
   const laid = { ruleId: 'MEET-THEME', from: '2026-05-01', source: '通知', article: null }
   const prefecture = [{ ...laid, at: '532500', params: { per: 'MONTH', min: 2, fixedDay: true } }]
   const county = [...prefecture, { ...laid, at: '532530', params: { per: 'MONTH', min: 3, fixedDay: true } }]

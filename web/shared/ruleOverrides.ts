@@ -1,11 +1,14 @@
-/** Apart, so that the rules are fetched only where something is laid down. */
+/** Registers local rule overrides. This is a separate file so that the rules bundle loads only when overrides exist. */
 import { holdWordings, type LocalWording } from '#rules'
 
 const held = new Set<readonly LocalWording[]>()
 
-/** Holds these beside those of other places that are looked at. @returns lets go of them */
+/**
+ * Adds these overrides to those already active for other areas.
+ * @returns a function that removes them
+ */
 export function holdToo(laid: readonly LocalWording[]): () => void {
-  // The same answer may be held by two parts of a page.
+  // Copy the array, because two components may register the same one.
   const own = [...laid]
   held.add(own)
   holdWordings([...held].flat())

@@ -1,4 +1,4 @@
-/** Who is signed in on this device, and in which of their posts they act. */
+/** The signed-in user and their current post. */
 import { createContext, lazy, Suspense, useContext, useEffect, useState, type ReactNode } from 'react'
 import type { z } from 'zod'
 import { me as meOperation, type Me as MeShape, type Post as PostShape, signOut as signOutOperation } from '#contract/portal/identity'
@@ -13,7 +13,7 @@ import { Leaving } from './Leaving.tsx'
 import { SignIn } from './SignIn.tsx'
 import { Failed, Loading } from './states.tsx'
 
-/** Needed rarely, so it comes behind the page. */
+/** Rarely needed, so it loads after the page. */
 const Proof = lazy(async () => ({ default: (await import('./Proof.tsx')).Proof }))
 
 export type Me = z.output<typeof MeShape>
@@ -21,7 +21,7 @@ export type Post = z.output<typeof PostShape>
 
 export interface Session {
   me: Me
-  /** The post the person acts in; null for somebody without one. Rights never add up across posts. */
+  /** The user's current post, or null if they have none. Permissions of different posts are never combined. */
   post: Post | null
   choosePost: (postId: string) => void
   signOut: () => void
@@ -29,17 +29,17 @@ export interface Session {
 
 const Here = createContext<Session | null>(null)
 
-/** The session. Only inside `SessionGate`. */
+/** Returns the session. Use it only inside `SessionGate`. */
 export function useSession(): Session {
   const session = useContext(Here)
   if (session === null) throw new Error('no session here')
   return session
 }
 
-/** Is this a post one chooses? Being a guest somewhere is not: there it is taken by itself. */
+/** Returns whether the user can select this post. A guest post is applied automatically instead. */
 export const isChosen = ({ role }: Post): boolean => role !== 'GUEST'
 
-/** The post for what concerns an organisation: a guest acts as one where they are one, and in their own post at home. */
+/** Returns the post to use for an organisation: the guest post where the user is a guest, and otherwise their own. */
 function postAt(organisationId: string, { me, post }: Session): Post | null {
   if (post === null || post.organisationId === organisationId) return post
   const there = me.posts.filter((each) => each.organisationId === organisationId)
@@ -51,12 +51,12 @@ interface InPostAtProps {
   children: ReactNode
 }
 
-/** A page of one organisation: what is asked and done on it travels in the post held there, whichever was chosen. */
+/** Makes all requests on an organisation's page use the post that `postAt` returns, even if another is selected. */
 export function InPostAt({ organisationId, children }: InPostAtProps) {
   const session = useSession()
   const post = postAt(organisationId, session)
   const elsewhere = post?.id === session.post?.id ? undefined : post?.id
-  // Before anything below is drawn, as with the chosen post.
+  // Set it during render, before the children make requests.
   travelIn(elsewhere)
   useEffect(() => {
     travelIn(elsewhere)
@@ -65,7 +65,7 @@ export function InPostAt({ organisationId, children }: InPostAtProps) {
   return <Here value={elsewhere === undefined ? session : { ...session, post }}>{children}</Here>
 }
 
-/** An office given since this device last saw this person's posts: they begin in it, instead of looking for it. */
+/** Finds an officer post granted since this device last saw the user's posts, so that the app can switch to it automatically. */
 function newOffice({ accountId, posts }: Me): Post | undefined {
   const [knownOf, ...known] = (loadLocal('posts') ?? '').split(' ')
   const held = [accountId, ...posts.map(({ id }) => id)].join(' ')
@@ -73,29 +73,29 @@ function newOffice({ accountId, posts }: Me): Post | undefined {
   return knownOf === accountId ? posts.find(({ id, role }) => isOffice(role) && !known.includes(id)) : undefined
 }
 
-/** A session works on its device only: where no id was ever made, nobody is signed in and there is nothing to ask. */
+/** A session is tied to a device ID. Without an ID there can be no session, so no request is needed. */
 const mayBeSignedIn = () => loadLocal('device') !== null
 
-/** Asks who is here while the page is still being put together. */
+/** Prefetches the current user while the app is still starting. */
 export function lookWhoIsHere(queries: QueryClient): void {
   if (mayBeSignedIn()) void askAhead(queries, meOperation, {})
 }
 
 interface SessionGateProps {
   face: 'mobile' | 'console' | 'screen'
-  /** Which of the posts a face begins with when none was chosen on this device. */
+  /** Picks the initial post if none has been selected on this device. */
   prefers?: (post: Post) => boolean
-  /** Stands above the form for signing in. */
+  /** Rendered above the sign-in form. */
   outside?: ReactNode
   children: ReactNode
 }
 
-/** Shows the sign-in page to those who have not signed in, and the face to those who have. */
+/** Renders its children for a signed-in user, and otherwise the sign-in page. */
 export function SessionGate({ face, prefers, outside, children }: SessionGateProps) {
   const queries = useQueryClient()
   const [out, setOut] = useState(() => !mayBeSignedIn())
   const [warned, setWarned] = useState(false)
-  /** They went by themselves; otherwise this device was signed out from elsewhere, and should say so. */
+  /** True if the user signed out here. Otherwise the sign-in page explains that the session was ended elsewhere. */
   const [left, setLeft] = useState(false)
   const request = useOperation(meOperation, {}, { enabled: !out })
   const leaving = useAction(signOutOperation)
@@ -113,10 +113,10 @@ export function SessionGate({ face, prefers, outside, children }: SessionGatePro
         me.posts.find(isChosen) ??
         me.posts[0] ??
         null)
-  // What is asked next travels in this post, so it is kept before anything below is drawn.
+  // Store the post before the children render, because their requests use it.
   if (me !== undefined && loadLocal('post') !== (post?.id ?? null)) saveLocal('post', post?.id ?? null)
 
-  // A phone that is nobody's has its first page without a network too.
+  // An offline phone without an account still shows the sign-in page.
   const isNobodys = face === 'mobile' && me === undefined && request.error?.code === 'OFFLINE' && loadLocal('account') === null
   if (out || isNobodys || request.error?.code === 'NOT_SIGNED_IN' || isLostPost(request.error)) {
     return (
@@ -167,7 +167,7 @@ export function SessionGate({ face, prefers, outside, children }: SessionGatePro
   )
 }
 
-/** Before it is known who is here: the name of the house, and why it does not open yet. */
+/** Shows the app's name with a loading or error state until the user is known. */
 function Door({ children }: { children: ReactNode }) {
   const t = useT()
   return (
@@ -180,7 +180,7 @@ function Door({ children }: { children: ReactNode }) {
   )
 }
 
-/** Signs out and forgets the post; without a network the person stays signed in. */
+/** Signs out and clears the stored post. If the request fails, the user stays signed in. */
 async function leave(signOut: () => Promise<unknown>): Promise<boolean> {
   try {
     await signOut()
@@ -191,7 +191,7 @@ async function leave(signOut: () => Promise<unknown>): Promise<boolean> {
   return true
 }
 
-/** The post remembered on this device is not this person's any more: forget it and sign in afresh. */
+/** Detects that the user no longer holds the stored post, and clears it. The user must then sign in again. */
 function isLostPost(error: Problem | null): boolean {
   if (error?.code !== 'NOT_ALLOWED') return false
   saveLocal('post', null)

@@ -1,4 +1,4 @@
-/** Starts a face: looks and words first, then the page inside its data and its session. */
+/** Starts a front-end app: applies the theme, loads translations, and renders the page inside the error boundary and the query client. */
 import { QueryClientProvider } from '@tanstack/react-query'
 import { StrictMode, type ReactNode } from 'react'
 import { createRoot } from 'react-dom/client'
@@ -13,7 +13,7 @@ import { Unexpected } from './Unexpected.tsx'
 
 interface Face {
   name: 'mobile' | 'console' | 'screen'
-  /** Light or dark for those who have chosen nothing; by default as the system says. */
+  /** The theme for users who have not chosen one. Defaults to the system theme. */
   unchosen?: ThemeChoice
   zh: Translations
   english: () => Promise<Translations>

@@ -1,9 +1,9 @@
-/** The states every page has beside its own: loading, empty, failed, offline. */
+/** Common page states: loading, empty, error and offline. */
 import { useEffect, useState, type ReactNode } from 'react'
 import type { Problem } from './client.ts'
 import { useT } from './i18n.ts'
 
-/** Shown only when an answer takes longer than a moment, so that a fast page does not flicker. */
+/** The loading indicator appears only after this delay, so that fast pages do not flicker. */
 const patienceMilliseconds = 150
 
 export function Loading() {
@@ -27,7 +27,7 @@ export function Loading() {
   )
 }
 
-/** What will appear here and how to make it appear. */
+/** The empty state. Its text should explain what will appear here and how to add it. */
 export function Empty({ text, children }: { text: string; children?: ReactNode }) {
   return (
     <div className="page-state" data-state="empty">
@@ -37,7 +37,7 @@ export function Empty({ text, children }: { text: string; children?: ReactNode }
   )
 }
 
-/** How often a page without a network looks whether it is back. */
+/** How often an offline page checks whether the server is reachable. */
 const lookMilliseconds = 4000
 
 async function isReachable(): Promise<boolean> {
@@ -48,13 +48,13 @@ async function isReachable(): Promise<boolean> {
   }
 }
 
-/** What went wrong and what to do; without a network it says what is safe, and tries again by itself when the network is back. */
+/** The error state, with an optional retry button. When offline, it retries automatically once the server is reachable. */
 export function Failed({ problem, retry }: { problem: Problem; retry?: () => void }) {
   const t = useT()
   const offline = problem.code === 'OFFLINE'
   useEffect(() => {
     if (!offline || retry === undefined) return undefined
-    // Devices are often wrong about their network, so the platform itself is asked; the page changes only when it answers.
+    // Devices often misreport their network state, so probe the server and retry only if it responds.
     const look = () => void isReachable().then((reachable) => reachable && retry())
     const timer = setInterval(look, lookMilliseconds)
     window.addEventListener('online', look)
@@ -81,7 +81,7 @@ export function Failed({ problem, retry }: { problem: Problem; retry?: () => voi
   )
 }
 
-/** The line at the top that tells the truth about the network; nothing while all is well. */
+/** A banner at the top of the page, shown only while the device is offline. */
 export function TruthLine() {
   const t = useT()
   const online = useOnline()

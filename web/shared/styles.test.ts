@@ -1,6 +1,6 @@
 /**
- * Styles and pages agree: no class without a page, none without a style (parts.css names what there is), no property that nobody reads or that was never
- * set.
+ * Checks that styles and pages match: no unused CSS class, no class without a style (parts.css lists the available ones), and no unused or
+ * undefined CSS variable.
  */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -15,7 +15,7 @@ const read = (ending: RegExp) =>
   files.filter((file) => ending.test(file)).map((file) => [file, readFileSync(join(web, file), 'utf8')] as const)
 const styles = read(/\.css$/).map(([file, text]) => [file, text.replaceAll(/\/\*[^]*?\*\/|@import .*/g, '')] as const)
 
-/** Words of the strings in the code, and what names put together begin or end with: `state-${state}`, `${tone}-edge`. */
+/** Collects the words in string literals, and the prefixes and suffixes of dynamic names such as `state-${state}` and `${tone}-edge`. */
 function wordsInCode() {
   const [words, beginnings, endings] = [new Set<string>(), new Set<string>(), new Set<string>()]
   for (const [file, text] of read(/^(?!e2e\b).*(?<!\.test)\.tsx?$/)) {
@@ -38,9 +38,9 @@ function wordsInCode() {
   }
 }
 
-test('every class in a style is on some page', () => {
+test('every class in a style sheet is used by a page', () => {
   const { words, beginnings, endings } = wordsInCode()
-  // What stands on a page before its face is there.
+  // The build inlines the markup that is shown before the app starts.
   const before = read(/vite\.config\.ts$/)
     .map(([, text]) => text)
     .join()
@@ -54,11 +54,11 @@ test('every class in a style is on some page', () => {
   expect([...new Set(unknown)]).toEqual([])
 })
 
-test('every class on a page has a style, or a story looks for it', () => {
+test('every class on a page has a style or is used by an end-to-end test', () => {
   const known = [...styles, ...read(/^e2e\b.*\.ts$/)].map(([, text]) => text).join()
   const unknown = read(/\.tsx$/).flatMap(([file, text]) =>
     [...text.matchAll(/className=("[^"]*"|\{[^`}]*\})/g)]
-      // Of what is chosen, the choices and not what decides.
+      // In a conditional expression, take the results and not the condition.
       .flatMap(([, value = '']) => [...value.matchAll(/(?:^|[{?:] *)["']([^"']*)["']/g)])
       .flatMap(([, classes = '']) => classes.split(' '))
       .filter((name) => name !== '' && !name.startsWith('ant-') && !new RegExp(`[.]${name}(?![\\w-])`).test(known))
@@ -67,7 +67,7 @@ test('every class on a page has a style, or a story looks for it', () => {
   expect(unknown).toEqual([])
 })
 
-test('every property is set and read', () => {
+test('every CSS variable is both defined and used', () => {
   const all = [tokensCss(), ...styles.map(([, text]) => text)].join('\n')
   const code = read(/\.tsx?$/)
     .map(([, text]) => text)

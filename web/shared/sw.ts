@@ -1,9 +1,9 @@
 /**
- * Keeps one page, and what it is made of, for the time without a network: the page that checks passes, and the console of a counter. It is built once for
- * each, and answers for that page's addresses only. Nothing of `/api` is kept here.
+ * A service worker that caches one page and its assets for offline use. It is built twice, for the pass verification page and for the
+ * counter's console, and each copy handles only its own URLs. It never caches `/api`.
  */
 
-/** Addresses of the page, its own first; written in by the build. */
+/** The URLs to cache, with the page's own first. Injected by the build. */
 declare const SHELL: readonly string[]
 
 interface Lifecycle extends Event {
@@ -24,9 +24,9 @@ const worker = globalThis as unknown as Worker
 
 const [page = ''] = SHELL
 const prefix = `${page.slice(1)} `
-/** A network that is there and says nothing is waited for so long. */
+/** How long to wait for an unresponsive network before using the cache. */
 const patienceMilliseconds = 4000
-/** The hashes in the names say which build it is. */
+/** The cache name. The asset hashes make it unique per build. */
 const shell = prefix + SHELL.filter((address) => address.includes('/assets/')).join(' ')
 const kept = new Set(SHELL)
 
@@ -51,7 +51,7 @@ worker.addEventListener('fetch', (event) => {
   else if (kept.has(pathname)) event.respondWith(stored(pathname, request))
 })
 
-/** The page of now where there is a network, so that a new build is there at the first visit; otherwise the kept one. */
+/** Fetches the page from the network, so that a new build appears on the first visit. Falls back to the cache. */
 async function newest(request: Request): Promise<Response> {
   const asked = fetch(request)
   const slow = new Promise<undefined>((resolve) => void setTimeout(() => resolve(undefined), patienceMilliseconds))

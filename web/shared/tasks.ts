@@ -1,4 +1,4 @@
-/** 轮到您: what waits for me to act, each with the one button that does it. It goes when the thing is done. Every face shows the same. */
+/** The user's pending tasks (轮到您), the same in every app. Each has one action button and disappears when it is done. */
 import { listNotifications } from '#contract/portal/notifications'
 import { holds, isOffice, type Permission } from '#contract/roles'
 import { listMyTasks } from '#contract/portal/tasks'
@@ -12,41 +12,44 @@ export interface Turn {
   title: string
   note: string
   act: string
-  /** Where it is done, an address of the platform; null when there is only a piece of paper. */
+  /** The path of the page for the task, or null if the task is done on paper. */
   href: string | null
-  /** It is about my own vote, which nobody but me knows of. */
+  /** Whether the task is about the user's own secret vote. */
   votes: boolean
-  /** The post it is done in, where that is another one than the chosen. */
+  /** The post to use for the task, if it differs from the selected one. */
   postId?: string | null
-  /** How grave it is, and how late, where it is. */
+  /** Badge texts for severity (`grave`) and for being overdue (`late`). */
   grave?: string | undefined
   late?: string | undefined
 }
 
-/** What a member is asked to do with a seat in the branch committee. Whoever also holds an office there does it in that office. */
+/**
+ * The notification for members with a seat on the branch committee. A user who also holds an officer post there sees it under that post.
+ */
 const ofSeat = 'meetings.toConfirm'
 
-/** The word on the button, where it can be said better than “do it”. */
+/** Specific button labels by notification kind. Other kinds get the generic label. */
 const acts: Record<string, 'shared.turn.toConfirm' | 'shared.turn.toCorrect'> = {
   [ofSeat]: 'shared.turn.toConfirm',
   'meetings.toCorrect': 'shared.turn.toCorrect',
 }
 
-/** Everything that waits, however much has been told since. */
+/** The query for all notifications that need action, however many newer ones exist. */
 export const whatWaits = { query: { asking: 'true', limit: 200 } } as const
 
-/** Notices of these kinds ask whoever runs a branch for what is read from the review itself. */
+/** Notification kinds that are hidden from branch officers, because the review itself provides the same tasks. */
 const fromReviews = ['reviews.toTally', 'reviews.toAssess', 'reviews.toClose']
 
-/** Whole days since the last day, 0 when its time of day has passed; undefined while there is time. */
+/** Returns the whole days overdue, 0 if the deadline passed earlier today, or undefined if it has not passed. */
 function daysLate(due: string, time = '23:59'): number | undefined {
   if (Date.now() < Date.parse(momentAt(due, time)) + 60_000) return undefined
   return (Date.parse(dayOf(new Date())) - Date.parse(due)) / 86_400_000
 }
 
 /**
- * @param fromRecords kinds of notices that ask whoever runs a branch for what the page shows from the records anyway
- * @param away the page where what waits for members who are away is done; without it, the list of the console
+ * Returns the user's tasks and the notifications that need action.
+ * @param fromRecords notification kinds to hide from branch officers, because the page already shows those tasks
+ * @param away the page for tasks about floating members; defaults to the console's list
  */
 export function useTurns(fromRecords: readonly string[] = [], away?: string): Turn[] {
   const { me, post } = useSession()
@@ -59,7 +62,7 @@ export function useTurns(fromRecords: readonly string[] = [], away?: string): Tu
   const member = may('attend:gathering')
   const inOffice = me.posts.some(({ role, organisationId }) => isOffice(role) && organisationId === post?.organisationId)
   const shown = office ? [...fromReviews, ...fromRecords] : []
-  // What is asked of an office is not done as a member.
+  // Officer tasks are not shown under a member post.
   const asking = notices.filter(
     ({ kind }) =>
       !kind.startsWith('floating.') && !kind.startsWith('cases.') && (member ? kind === ofSeat && !inOffice : !shown.includes(kind)),

@@ -1,4 +1,4 @@
-/** Text can be read on every ground: WCAG 2.2 contrast of the tokens, light and dark. */
+/** Checks the WCAG 2.2 contrast of the colour tokens in both themes. */
 import { expect, test } from 'vitest'
 import { type Colours, dark, darkElder, light, lightElder, tokensCss, variableOf } from './tokens.ts'
 
@@ -25,7 +25,7 @@ test('contrast is computed as WCAG does', () => {
 test.each([
   ['light', light as Colours],
   ['dark', dark],
-])('%s: words are at least 4.5 : 1 on ground and surface, the main ink at least 7 : 1', (_, colours) => {
+])('%s: text has at least 4.5:1 contrast on page and surface backgrounds, and main text at least 7:1', (_, colours) => {
   for (const ground of [colours.ground, colours.surface]) {
     for (const name of ['ink', 'ink2', 'ink3', 'accent', 'ok', 'wait', 'late', 'bad'] as const) {
       expect(contrast(colours[name], ground), `${name} on ${ground}`).toBeGreaterThanOrEqual(4.5)
@@ -40,7 +40,7 @@ test.each([
 test.each([
   ['light', { ...light, ...lightElder }],
   ['dark', { ...dark, ...darkElder }],
-])('%s, elder mode: words are at least 7 : 1 on every ground', (_, colours) => {
+])('%s, large-text mode: text has at least 7:1 contrast on every background', (_, colours) => {
   for (const ground of [colours.ground, colours.surface, colours.accentSoft]) {
     for (const name of ['ink', 'ink2', 'ink3', 'accent', 'ok', 'wait', 'late', 'bad'] as const) {
       expect(contrast(colours[name], ground), `${name} on ${ground}`).toBeGreaterThanOrEqual(7)

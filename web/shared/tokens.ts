@@ -1,6 +1,7 @@
 /**
- * How it looks, once: antd, ECharts and our own styles take their colours and sizes from here (the page gets them as CSS variables).
- * Red is for the emblem and for danger. `ink3` never carries meaning alone. Contrasts are checked by `tokens.test.ts`.
+ * Design tokens: the single source of colours for antd, ECharts and our own CSS (as CSS variables). `ground` is the page background and
+ * `ink` is text. Red is reserved for the emblem and for danger. `ink3` must never be the only way to convey meaning. `tokens.test.ts`
+ * checks the contrast.
  */
 export const light = {
   ground: '#f7f8f7',
@@ -40,7 +41,7 @@ export const dark: Colours = {
   line: '#26332f',
 }
 
-/** Elder mode: what carries meaning reaches 7 : 1 on every ground. */
+/** Overrides for large-text mode, in which meaningful colours have 7:1 contrast on every background. */
 export const lightElder: Partial<Colours> = {
   ink2: '#3a4541',
   ink3: '#43504b',

@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
 
-/** Keeps the display lit while the page is shown, where the browser can; it lets go by itself when the page is hidden. */
+/** Keeps the screen on while the page is visible, where supported. The browser releases the lock when the page is hidden. */
 export function useAwake(): void {
   useEffect(() => {
     let lock: WakeLockSentinel | undefined
@@ -11,7 +11,7 @@ export function useAwake(): void {
         lock = await navigator.wakeLock.request('screen')
         if (left) await lock.release()
       } catch {
-        // Low battery or a browser that refuses: the display follows its own settings.
+        // The browser denied the lock, for example on low battery. The normal screen timeout applies.
       }
     }
     const onShown = () => void ask()

@@ -1,14 +1,17 @@
-/** What others have done meanwhile: a new notice says that something has changed, so everything that is shown is read again, one's own posts too. */
+/** Refetches all queries, including the user's posts, when a new notification shows that another user has changed something. */
 import { useQueryClient } from '@tanstack/react-query'
 import { useEffect, useRef } from 'react'
 import { listNotifications } from '#contract/portal/notifications'
 import { useOperation } from './query.ts'
 
-/** @param limit notices the page asks for anyway @param every milliseconds; without it they are looked at when the page is opened */
+/**
+ * @param limit the page's own notification limit, so that both share one query
+ * @param every the polling interval in milliseconds. Without it, notifications are checked when the page opens.
+ */
 export function useNews(limit: number, every?: number): void {
   const queries = useQueryClient()
   const inbox = useOperation(listNotifications, { query: { limit } }, every === undefined ? {} : { refetchInterval: every }).data
-  // The first of all is news too.
+  // An empty inbox gets a value too, so that the very first notification triggers a refetch.
   const latest = inbox && (inbox.items[0]?.id ?? 'none')
   const seen = useRef(latest)
   useEffect(() => {

@@ -1,4 +1,4 @@
-/** In elder mode the verdict can be heard. Not shown where the device has no voice. */
+/** Reads the verdict aloud in large-text mode. Hidden if the device has no speech synthesis. */
 import { useT } from '../shared/i18n.ts'
 import { useReading } from '../shared/readAloud.ts'
 

@@ -1,6 +1,6 @@
 /**
- * Whoever is shown a certificate scans its code and comes here. The signed text stands after `#` and never leaves the phone: the platform is only asked
- * for its keys and for a list that thousands of certificates share.
+ * Certificate verification page, opened from a certificate's QR code. The signed data is in the URL fragment and never leaves the device.
+ * The page fetches only the issuer's keys and a status list that thousands of certificates share.
  */
 import { useEffect, useRef, useState } from 'react'
 import { numberInParts } from '#contract/core/cases'
@@ -33,7 +33,7 @@ const tones: Record<Found['outcome'], Tone> = {
   NO_ANSWER: 'again',
 }
 
-/** As nobody, and never from a cache. */
+/** Fetches without credentials and without using a cache. */
 async function fetchText(path: string): Promise<string | undefined> {
   try {
     const answer = await fetch(path, { credentials: 'omit', cache: 'no-store' })
@@ -44,10 +44,10 @@ async function fetchText(path: string): Promise<string | undefined> {
 }
 
 const noneInFile = 'file'
-/** Bytes; a certificate has some 50,000. */
+/** Limit in bytes. A certificate PDF has about 50,000. */
 const largestFile = 20_000_000
 
-/** A PDF is judged as the code that it holds; the file stays on this device. */
+/** Extracts the code from a PDF and verifies it. The file is not uploaded. */
 async function read(file: File | undefined): Promise<void> {
   if (file === undefined) return
   const found = file.size > largestFile ? undefined : certificateIn(new Uint8Array(await file.arrayBuffer()))
@@ -75,7 +75,7 @@ export function Certificate() {
   const [found, setFound] = useState<Found>()
   const picker = useRef<HTMLInputElement>(null)
   useEffect(() => {
-    // The next code that is scanned may open in this tab: no answer to the one before may stand under it.
+    // The next scanned code may open in this tab, so never show the previous code's result for it.
     const check = async () => {
       const { hash } = window.location
       setFound(undefined)

@@ -1,4 +1,4 @@
-/** The truth about the lists: as of when, whether newer ones are being fetched, and that it works without a network. */
+/** Shows the state of the trust lists: their date, whether they are being refreshed, and whether stored lists are in use offline. */
 import { showMoment } from '../shared/dates.ts'
 import { useLanguage, useT } from '../shared/i18n.ts'
 import { type KeptTrust, renewTrust } from '../shared/party-life/floating/trust.ts'

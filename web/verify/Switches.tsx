@@ -1,4 +1,4 @@
-/** Large text, light or dark, language. */
+/** Toggles for text size, theme and language. */
 import { currentLanguage, setLanguage, useT } from '../shared/i18n.ts'
 import { chooseElder, chooseTheme, useLargeText, useTheme } from '../shared/appearance.ts'
 

@@ -1,6 +1,6 @@
 /**
- * Whoever stands at a door checks a pass here: by camera, picture, text or hand scanner, with an account of nobody and without a network. What was
- * read is held by this page as long as it is shown, and nowhere else.
+ * Pass verification page for door staff. Reads a pass from the camera, an image, text or a handheld scanner. Needs no account and works
+ * offline. The result stays in memory only while it is displayed.
  */
 import { useEffect, useRef, useState, type SubmitEvent } from 'react'
 import { type Verdict, verify } from '#pass'
@@ -16,7 +16,7 @@ import { type Picture, readPicture } from '../shared/code/readPicture.ts'
 import { Switches } from './Switches.tsx'
 import { useScanner } from './useScanner.ts'
 
-/** A short buzz says yes, two say look: for eyes that are on the guest. */
+/** Vibration patterns, so that staff can keep looking at the guest: one pulse for accepted, two for "check the screen". */
 const buzzes = { yes: [80], look: [60, 60, 60] } as const
 
 export function Verify() {
@@ -28,7 +28,7 @@ export function Verify() {
   const [scanning, setScanning] = useState(false)
   const [typed, setTyped] = useState('')
   const [trouble, setTrouble] = useState<Exclude<Picture, object> | null>(null)
-  /** What the camera saw last: the same code in its eye is judged once. */
+  /** The last scanned text, so that a code held in front of the camera is verified only once. */
   const seen = useRef('')
   const result = useRef<HTMLDivElement>(null)
   const { trust } = kept
@@ -38,7 +38,7 @@ export function Verify() {
     if (trust === null) return
     const found = await verify(text, trust, new Date())
     setVerdict(found)
-    // Not there on every device, and refused before the first touch.
+    // Some devices cannot vibrate, and browsers block it before the first touch.
     navigator.vibrate?.([...buzzes[found.accepted ? 'yes' : 'look']])
   }
   function see(text: string) {

@@ -1,4 +1,4 @@
-/** A page without a session: nobody signs in to check a pass, and nothing about the platform's people is asked. */
+/** Entry point of the verification app. It has no session and requests no personal data. */
 import '../shared/polyfills.ts'
 import { lazy, StrictMode, Suspense } from 'react'
 import { createRoot } from 'react-dom/client'
@@ -13,7 +13,7 @@ import { Unexpected } from '../shared/Unexpected.tsx'
 import { Verify } from './Verify.tsx'
 import './verify.css'
 
-/** What the code on a certificate opens. */
+/** The page that a certificate's QR code opens. */
 const Certificate = lazy(async () => ({ default: (await import('./Certificate.tsx')).Certificate }))
 
 async function start(): Promise<void> {
@@ -36,7 +36,7 @@ async function start(): Promise<void> {
 startBranding()
 void start()
 
-// Keeps this page for the time without a network.
+// The service worker caches this page for offline use.
 if ('serviceWorker' in navigator) {
   window.addEventListener('load', () => void navigator.serviceWorker.register('/verify-sw.js', { scope: '/verify' }).catch(() => {}))
 }

@@ -1,9 +1,9 @@
-/** A hand scanner is a keyboard that types fast and ends with Enter; it is heard wherever the cursor is. */
+/** Reads a handheld scanner, which acts as a fast keyboard and ends with Enter. Listens on the whole page, except in text fields. */
 import { useEffect, useRef } from 'react'
 
-/** A scanner sends a letter every few milliseconds; a pause as long as this begins a new code. */
+/** A scanner sends a character every few milliseconds. A longer pause than this starts a new code. */
 const pauseMilliseconds = 1000
-/** Shorter than any pass: somebody at the keyboard. */
+/** Shorter input cannot be a pass, so it is treated as normal typing. */
 const fewestLetters = 20
 
 export function useScanner(onText: (text: string) => void): void {

@@ -1,4 +1,4 @@
-/** A child is born and raised. The applicant is a parent. */
+/** Service items for birth and childcare. The applicant is usually a parent. */
 import { byHand, type Draft, usual, workingDays } from './draft.ts'
 
 export const birth: readonly Draft[] = [

@@ -8,14 +8,14 @@ import { writtenItems } from './index.ts'
 const examples = examplesOf(writtenItems)
 const all = [...writtenItems, ...examples]
 
-/** The keys under which more than one thing stands. */
+/** Returns the keys that have more than one distinct value. */
 function ambiguous(pairs: readonly (readonly [key: string, thing: unknown])[]): string[] {
   return [...Map.groupBy(pairs, ([key]) => key)]
     .filter(([, same]) => new Set(same.map(([, thing]) => JSON.stringify(thing))).size > 1)
     .map(([key]) => key)
 }
 
-test('at least 150 items are written, in every category, type and level', () => {
+test('at least 150 built-in items cover every category, type and level', () => {
   const used = (field: 'category' | 'type' | 'level') => new Set(writtenItems.map((item) => item[field]))
   expect(writtenItems.length).toBeGreaterThanOrEqual(150)
   expect(categories).toHaveLength(count('SVC-CATALOGUE-YN', 'categories', nationalDefault))
@@ -24,7 +24,7 @@ test('at least 150 items are written, in every category, type and level', () => 
   expect(used('level')).toEqual(new Set(itemLevels))
 })
 
-test('with the examples there are as many as in the province, each with a code and names of its own', () => {
+test("built-in and example items add up to the province's total, with unique codes and names", () => {
   const distinct = (of: (item: Written) => string) => new Set(all.map(of)).size
   expect(all).toHaveLength(count('SVC-CATALOGUE-YN', 'items', nationalDefault))
   expect([distinct(({ code }) => code), distinct(({ name }) => name.zh), distinct(({ name }) => name.en)]).toEqual(
@@ -33,17 +33,17 @@ test('with the examples there are as many as in the province, each with a code a
   expect(all.map(({ code }) => code).filter((code) => code.length > 40)).toEqual([])
 })
 
-test('an example says that it is one, and so does what it issues', () => {
+test('example items and their results are labelled as examples', () => {
   const names = examples.flatMap(({ name, result }) => (result ? [name, result.name] : [name]))
   expect(names.filter(({ zh, en }) => !zh.includes('示例') || !en.includes('example'))).toEqual([])
 })
 
-test('the code of an example means the same when more items are written', () => {
+test("an example's code refers to the same item after more items are added", () => {
   const earlier = examplesOf(writtenItems.slice(10))
   expect(ambiguous([...earlier, ...examples].map(({ code, name }) => [code, name]))).toEqual([])
 })
 
-test('the same key is the same thing everywhere, and the same paper has one key', () => {
+test('each key has one meaning across all items, and each document has one key', () => {
   const papers = writtenItems.flatMap((item) => item.papers)
   const named = [...papers, ...all.flatMap(({ result }) => result ?? [])]
   expect(ambiguous(named.map(({ key, name }) => [key, name]))).toEqual([])

@@ -1,4 +1,7 @@
-/** Under what residents look for an item. The number is the province's (rule SVC-CATALOGUE-YN); the names are ours. Phones load this file. */
+/**
+ * The categories in which residents browse service items. Their number comes from the province (rule SVC-CATALOGUE-YN); their names are not
+ * official. The phone app loads this file.
+ */
 import { vocabulary } from '#contract/vocabulary'
 
 export const categories = vocabulary({

@@ -1,4 +1,4 @@
-/** After a death. The applicant is a relative. */
+/** Service items needed after a death. The applicant is a relative. */
 import { type Draft, usual, workingDays } from './draft.ts'
 
 export const death: readonly Draft[] = [

@@ -1,4 +1,7 @@
-/** The short form in which the items of this folder are written. Papers, situations and questions are only named, so a key means one thing everywhere. */
+/**
+ * The compact format of the items in this folder. Documents, situations and questions are referenced by key, so each has a single
+ * definition.
+ */
 import type { LocalizedText } from '#rules'
 import type { Limit, Matter, Paper, Written } from '../item.ts'
 import type { categories } from './categories.ts'
@@ -14,26 +17,26 @@ export interface Draft extends Pick<Written, 'code' | 'links' | 'byPromise' | 'p
   name: Both
   about: Both
   is: readonly [type: Written['type'], category: (typeof categories)[number], matter: Matter, level: Written['level']]
-  /** The first law sets the item up; the last says how it is handled, and the papers rest on it. */
+  /** The first law establishes the item. The last governs its handling and is the basis for the required documents. */
   basis: readonly [string, ...string[]]
-  /** Each rests on the first law, unless it names another of `basis`. */
+  /** A condition's legal basis defaults to the first law. It may name another law from `basis`. */
   conditions: readonly (readonly [zh: string, en: string, basis?: string])[]
   papers: readonly (PaperKey | Needed)[]
   questions?: readonly (keyof typeof questions)[]
-  /** Without a promised time it is decided on the spot. */
+  /** An item without a promised limit is decided immediately. */
   times: readonly [statutory: Limit, promised?: Limit]
   result?: PaperKey
   validMonths?: number
-  /** Every way, unless told; a mere notice is not posted. */
+  /** Defaults to all methods, except that an item without a `result` is not delivered by post. */
   deliveries?: Written['deliveries']
   trips: readonly [before: number, now: number]
 }
 
 export const workingDays = (n: number): Limit => ({ n, unit: 'workingDays' })
 export const days = (n: number): Limit => ({ n, unit: 'days' })
-/** Stands for the statutory time where we know of none: that of a licence. Source: 行政许可法 42. */
+/** Used when the statutory limit is unknown. It is the general limit for licences. Source: 行政许可法 42. */
 export const usual = workingDays(20)
-/** A card, a plate or a booklet, which cannot be sent electronically. */
+/** Delivery methods for a card, plate or booklet, which cannot be sent electronically. */
 export const byHand = ['STATION', 'WINDOW', 'POST'] as const
 
 const papers: Readonly<Record<PaperKey, readonly [zh: string, en: string, heldBy?: Matter]>> = { ...brought, ...held }
@@ -44,7 +47,7 @@ function paperOf(needed: Needed, basis: string): Paper {
   return { ...needed, name: { zh, en }, basis, ...(heldBy && { heldBy }) }
 }
 
-/** The item in full. Its situations are those on which its papers depend. */
+/** Expands a draft into a full item. The situations are collected from the `when` keys of its documents. */
 export function writtenOf({ is, times, trips, result, validMonths, questions: asked, ...draft }: Draft): Written {
   const [type, category, matter, level] = is
   const [statutory, promised] = times

@@ -1,10 +1,13 @@
-/** Examples fill the catalogue up to the province's size, so that lists, search and import meet it. Nobody may rely on one. */
+/**
+ * Generates example items that fill the catalogue to the province's size, so that lists, search and import run at full scale. They are not
+ * real services.
+ */
 import { count, nationalDefault, type LocalizedText } from '#rules'
 import type { Written } from '../item.ts'
 
 const marked = ({ zh, en }: LocalizedText, n: number): LocalizedText => ({ zh: `${zh}（示例${n}）`, en: `${en} (example ${n})` })
 
-/** What it issues is marked too and has a key of its own, so that it never passes for the real paper. */
+/** Copies an item as an example. Its result is also labelled and gets a separate key, so it cannot be mistaken for the real document. */
 function exampleOf(parent: Written, n: number): Written {
   const { basicCode: _, result, ...same } = parent
   return {
@@ -16,8 +19,8 @@ function exampleOf(parent: Written, n: number): Written {
 }
 
 /**
- * As many as the written items lack of the number in rule SVC-CATALOGUE-YN: a first example of each, then a second, and so on. `x-homestead-7` is always the
- * seventh of `homestead`. When more items are written, the examples with the highest numbers make room.
+ * Generates enough examples to reach the total in rule SVC-CATALOGUE-YN: a first copy of each item, then a second, and so on.
+ * `x-homestead-7` is always the seventh copy of `homestead`. Adding real items removes the examples with the highest numbers.
  */
 export function examplesOf(written: readonly Written[]): Written[] {
   const lacking = Math.max(0, count('SVC-CATALOGUE-YN', 'items', nationalDefault) - written.length)

@@ -1,4 +1,4 @@
-/** Marriage, adoption and the awards of family planning. */
+/** Marriage, adoption and family planning awards. */
 import { days, type Draft, usual, workingDays } from './draft.ts'
 
 export const family: readonly Draft[] = [

@@ -1,4 +1,4 @@
-/** Health insurance, medical bills, public health and those who practise medicine. */
+/** Health insurance, medical bills, public health and medical practitioners. */
 import { days, type Draft, usual, workingDays } from './draft.ts'
 
 export const health: readonly Draft[] = [

@@ -1,4 +1,4 @@
-/** The items that come with the platform. README.md says how far they can be relied on. */
+/** The built-in service items. See README.md for the limits of their accuracy. */
 import type { Written } from '../item.ts'
 import { birth } from './birth.ts'
 import { business } from './business.ts'

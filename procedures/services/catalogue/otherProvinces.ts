@@ -1,11 +1,14 @@
-/** Some shipped items rest on regulations of Yunnan, which bind in no other province. */
+/** Some built-in items cite Yunnan regulations, which do not apply in other provinces. */
 import type { Item } from '../item.ts'
 
 const isYunnan = (law: string): boolean => law.startsWith('云南省')
 const toConfirm = '本省相关规定（待确认）'
 const replace = (law: string): string => (isYunnan(law) ? toConfirm : law)
 
-/** The item as another province gets it: it cites no Yunnan regulation, and is suspended until an administrator has checked it. */
+/**
+ * Adapts an item that cites a Yunnan regulation: replaces the citation with a placeholder, and suspends the item until an administrator has
+ * checked it.
+ */
 export function outsideYunnan(item: Item): Item {
   if (!item.basis.some(isYunnan)) return item
   return {

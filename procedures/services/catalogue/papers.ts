@@ -1,6 +1,6 @@
-/** Every paper 材料 that an item asks for or issues, once. */
+/** All documents (材料) that items require or issue, each defined once. */
 
-/** A department holds these, so nobody is asked for them. Source: 国务院令716号 7. */
+/** Documents that a department already has, so applicants are not asked for them. Source: 国务院令716号 7. */
 export const held = {
   'business-licence': ['营业执照或登记证书信息', 'Business licence or registration', 'MARKET'],
   'cadastral-survey': ['地籍调查成果', 'Cadastral survey', 'LAND'],
@@ -40,7 +40,7 @@ export const held = {
   'veteran-record': ['退役军人档案信息', 'Veteran’s record', 'VETERANS'],
 } as const
 
-/** The applicant has these, or is given them. */
+/** Documents that the applicant provides or receives. */
 export const brought = {
   'admission-letter': ['录取通知书或学生证', 'Letter of admission or student card'],
   'adoption-certificate': ['收养登记证', 'Certificate of adoption'],

@@ -1,4 +1,4 @@
-/** Proofs and permits of the person. */
+/** Personal certificates and permits. */
 import { byHand, days, type Draft, usual, workingDays } from './draft.ts'
 
 export const proofs: readonly Draft[] = [

@@ -1,4 +1,4 @@
-/** Every question that an item asks, once: one thing in life asks it a single time. */
+/** All questions that items ask. Each is defined once, so that a life event can ask it once for all its items. */
 import type { Question } from '../item.ts'
 
 export const questions = {

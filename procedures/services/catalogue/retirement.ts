@@ -1,4 +1,4 @@
-/** Retiring, and the pension insurance that leads to it. */
+/** Retirement and pension insurance. */
 import { byHand, days, type Draft, usual, workingDays } from './draft.ts'
 
 export const retirement: readonly Draft[] = [

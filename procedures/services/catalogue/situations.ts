@@ -1,4 +1,7 @@
-/** Every situation 情形 on which a paper depends, once: a statement that is true of somebody or not. */
+/**
+ * All situations (情形), each defined once. A situation is a yes/no statement about the applicant that decides whether a document is
+ * required.
+ */
 export const situations = {
   aboutHouse: ['委托的事和房屋有关', 'It concerns a house'],
   apprenticed: ['是跟师傅学的', 'Learnt from a master'],

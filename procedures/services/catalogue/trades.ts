@@ -1,4 +1,4 @@
-/** Trades that need a permit of their own: food, tobacco, medicine, guest houses. */
+/** Trades that need a special permit: food, tobacco, medicine and guest houses. */
 import { type Draft, usual, workingDays } from './draft.ts'
 
 export const trades: readonly Draft[] = [

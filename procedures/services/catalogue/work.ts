@@ -1,4 +1,4 @@
-/** Finding work, losing it, learning a trade and starting a business. */
+/** Employment, unemployment, vocational training and starting a business. */
 import { type Draft, usual, workingDays } from './draft.ts'
 
 export const work: readonly Draft[] = [

@@ -107,7 +107,7 @@ export class Witness {
     } catch (error) {
       throw new WitnessError('AWAY', `联系不上见证方 ${url} / the witness cannot be reached`, error)
     }
-    if (answer.status === 409) throw new WitnessError('OTHER_END', 'the journal ends elsewhere')
+    if (answer.status === 409) throw new WitnessError('OTHER_END', 'the journal does not end at the expected entry')
     if (!answer.ok) {
       const why = body.toString().slice(0, 200)
       throw new WitnessError('REFUSED', `见证方没有接受（${answer.status}）/ the witness did not take it: ${why}`)
@@ -117,7 +117,7 @@ export class Witness {
 
   /** Signs with all platform keys, so that a key known to the witness vouches for a new one. */
   #signed(method: string, path: string, content: Buffer): Record<string, string> {
-    if (this.#secrets === undefined) throw new Error('only a platform with keys hands over')
+    if (this.#secrets === undefined) throw new Error('uploading to the witness requires the platform keys')
     const signatures = this.#secrets.signAll(toSign(`${method} ${path}`, content))
     return {
       platform: signatures.map(({ publicKey }) => bareKey(publicKey)).join(' '),

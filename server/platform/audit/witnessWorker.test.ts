@@ -184,8 +184,8 @@ describe('the worker and later verifications report', () => {
   }
 
   test.each([
-    ['that an older copy of the journal was put back', 'older'],
-    ['that a new witness with another key took the place', 'new'],
+    ['a journal that was replaced by an older copy', 'older'],
+    ['a new witness with a different key', 'new'],
   ])('%s', { timeout: 60_000 }, async (_what, which) => {
     await act(3)
     await othersEnded(place.url)

@@ -36,6 +36,7 @@ export interface Claimant {
   isKnown: boolean
 }
 
+/** The error for a wrong number, code or password. The transaction still commits, so the attempt is counted. */
 export const refused = () => new DomainError('SIGN_IN_REFUSED', { keepsWrites: true })
 
 /**

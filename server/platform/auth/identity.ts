@@ -52,6 +52,7 @@ const postColumns = sql`p.id as "postId", p.role, p.node_id, p.from_day as "from
 const ended = sql`until_day = platform.today() - 1, from_day = least(from_day, platform.today() - 1)`
 /** SQL: session `s` and its account `a` are still valid. */
 const goesOn = sql`s.revoked_at is null and s.expires_at > platform.now() and a.closed_at is null`
+/** SQL: is post `p` valid today? */
 export const heldToday = sql`p.from_day <= platform.today() and (p.until_day is null or p.until_day >= platform.today())`
 
 /**

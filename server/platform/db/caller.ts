@@ -8,7 +8,7 @@ export interface Node {
   id: string
   /** Materialised path, segments of [0-9a-z] each ended by `/`; a subtree is a range of paths. */
   path: string
-  /** Six-digit county code, the distribution key. */
+  /** Six-digit county code; part of the primary key of the large tables. */
   county: string
   name: string
   kind: string
@@ -84,8 +84,7 @@ export const nobody: Caller = { account: null, post: null, purpose: null, langua
 
 /**
  * SQL: sets the variables that row-level security reads: `app.scope` (the caller's subtree path), `app.self` (ids of the caller's own
- * records) and `app.record` (the record unlocked by a secret). Values are validated because `set local` takes no parameters, and
- * `set_config` would not reach the workers of a distributed database.
+ * records) and `app.record` (the record unlocked by a secret). Values are validated because `set local` takes no parameters.
  */
 export function rowSecuritySettings(caller: Caller, selves: readonly string[]): string {
   const scope = caller.post === null ? '' : new Scope(caller.post.node.path).path

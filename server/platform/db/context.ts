@@ -287,7 +287,7 @@ export class Context {
       select 1 / (count(*) = ${a.length}::int)::int as whole from audits`,
     ).catch((error: unknown) => {
       if ((error as { code?: unknown }).code !== '22012') throw error
-      throw new Error('the audit did not take every row, so nothing was done: `npm run audit:verify` names what stands at its table', {
+      throw new Error('the audit did not take every row, so nothing was committed: run `npm run audit:verify` to find the cause', {
         cause: error,
       })
     })

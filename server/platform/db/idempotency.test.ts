@@ -12,13 +12,13 @@ const refusal = (ask: () => unknown) => {
 }
 
 test.each([
-  ['a new record', undefined, 'one', 'Roads', undefined, undefined],
-  ['the same again, whatever version it names', before, 'one', 'Roads', 1, before],
-  ['a change of the version last seen', before, 'one', 'Wells', 2, undefined],
-  ['a change of what is gone', undefined, 'one', 'Wells', 2, 'NOT_FOUND'],
-  ['a change of an older version', before, 'one', 'Wells', 1, 'STALE_VERSION'],
-  ['a new record under an id in use', before, 'one', 'Wells', undefined, 'ID_TAKEN'],
-  ['the record of somebody else', before, 'two', 'Roads', 2, 'ID_TAKEN'],
+  ['a new record is accepted', undefined, 'one', 'Roads', undefined, undefined],
+  ['a replay returns the stored row, whatever its version', before, 'one', 'Roads', 1, before],
+  ['an update of the current version is accepted', before, 'one', 'Wells', 2, undefined],
+  ['an update of a missing record gives NOT_FOUND', undefined, 'one', 'Wells', 2, 'NOT_FOUND'],
+  ['an update of an older version gives STALE_VERSION', before, 'one', 'Wells', 1, 'STALE_VERSION'],
+  ['a new record with a used id gives ID_TAKEN', before, 'one', 'Wells', undefined, 'ID_TAKEN'],
+  ['a record of another owner gives ID_TAKEN', before, 'two', 'Roads', 2, 'ID_TAKEN'],
 ])('%s', (_what, known, branchId, text, version, answer) => {
   expect(refusal(() => checkIdempotency(known, { branchId }, { text }, version))).toBe(answer)
   expect(refusal(() => checkIdempotency(known, { branchId }, { contentHash: hashOf(text) }, version))).toBe(answer)

@@ -120,7 +120,7 @@ describe.each(['app', 'jobs'] as const)('the login of %s', (side) => {
         union all select 'member of ' || rolname from pg_roles
         where oid in (select oid from mine) and rolname not in (current_user, ${`yigongli_${side}`})
         union all select 'may run ' || oid::regprocedure from pg_proc
-        -- PostgreSQL 15 gives the old one to everybody, and it refuses whoever is no superuser.
+        -- Excludes pg_read_file_old: PostgreSQL 15 grants it to PUBLIC, but it rejects non-superusers.
         where proname ~ '^(pg_read_.*file$|pg_ls_dir|lo_import|lo_export)' and has_function_privilege(oid, 'execute')
         union all select 'open path of ' || oid::regprocedure from pg_proc
         where prosecdef and not exists (select from unnest(proconfig) setting where setting ~ '^search_path=.*, pg_temp$')`),

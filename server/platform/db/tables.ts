@@ -1,6 +1,9 @@
-/** Metadata of the platform's tables: placement in a distributed database, row-level security, value lists and encrypted columns. */
+/** Metadata of the platform's tables: placement, row-level security, value lists and encrypted columns. */
 
-/** `reference`: small, on every node · `distributed`: split by the named column · `local`: on the coordinator only. */
+/**
+ * `placement` is only a declaration: all tables are in one database. `reference`: small lookup data. `distributed`: could be split by the
+ * column `by`, which tests require in every unique key. `local`: would not be split.
+ */
 export type TableDefinition = {
   table: string
   /**
@@ -26,21 +29,21 @@ export const platformTables: TableDefinition[] = [
   { table: 'platform.event', placement: 'distributed', by: 'county', open: 'ids only, read by projections' },
   { table: 'platform.rekeyed', placement: 'local', open: 'no persons' },
   { table: 'platform.projection', placement: 'local', open: 'no persons' },
-  { table: 'platform.audit', placement: 'distributed', by: 'county', open: 'must be written for everybody, read by subject' },
+  { table: 'platform.audit', placement: 'distributed', by: 'county', open: 'written for every caller, read by subject' },
   { table: 'platform.witness_end', placement: 'local', open: 'no persons' },
   {
     table: 'platform.account',
     placement: 'local',
-    open: 'numbers are sealed; found by keyed hash before anybody is known',
+    open: 'phone numbers are encrypted; looked up by keyed hash before authentication',
     sealed: [{ column: 'phone_sealed', hash: { column: 'phone_hash', kind: 'phone' } }],
   },
-  { table: 'platform.post', placement: 'local', open: 'read before the scope is known, which it decides' },
-  { table: 'platform.session', placement: 'local', open: 'read before anybody is known' },
-  { table: 'platform.one_time_code', placement: 'local', open: 'keyed hashes only, gone after a day' },
+  { table: 'platform.post', placement: 'local', open: 'read to determine the scope' },
+  { table: 'platform.session', placement: 'local', open: 'read before authentication' },
+  { table: 'platform.one_time_code', placement: 'local', open: 'keyed hashes only, deleted after a day' },
   {
     table: 'platform.outgoing',
     placement: 'local',
-    open: "sealed; written for numbers that may be nobody's, gone within minutes",
+    open: 'encrypted; also written for unregistered numbers, deleted when sent or expired',
     sealed: [{ column: 'sealed' }],
   },
   { table: 'platform.attempt', placement: 'local', open: 'no persons' },
@@ -49,16 +52,16 @@ export const platformTables: TableDefinition[] = [
     placement: 'distributed',
     by: 'county',
     values: { state: ['ASKED', 'AGREED', 'DONE', 'REFUSED', 'WITHDRAWN'] },
-    open: 'read by whoever may agree, in whatever post they act',
+    open: 'read by approvers in any of their posts',
     sealed: [{ column: 'asked_sealed' }],
   },
   { table: 'platform.notification', placement: 'distributed', by: 'account_id', open: 'written for others, read by account' },
-  { table: 'platform.notification_choice', placement: 'distributed', by: 'account_id', open: 'read when others are told' },
+  { table: 'platform.notification_choice', placement: 'distributed', by: 'account_id', open: 'read to notify other users' },
   {
     table: 'platform.push_subscription',
     placement: 'distributed',
     by: 'account_id',
-    open: 'sealed, read when others are told',
+    open: 'encrypted; read to notify other users',
     sealed: [
       {
         column: 'subscription_sealed',
@@ -67,8 +70,8 @@ export const platformTables: TableDefinition[] = [
     ],
   },
   { table: 'platform.text_message', placement: 'distributed', by: 'account_id', open: 'written for others, read by account' },
-  { table: 'platform.trusted_key', placement: 'local', open: 'public keys only; read to know who signed, before anybody is known' },
-  { table: 'platform.withdrawal', placement: 'local', open: 'names who took trust back, read beside the key' },
+  { table: 'platform.trusted_key', placement: 'local', open: 'public keys only; read to verify signatures before authentication' },
+  { table: 'platform.withdrawal', placement: 'local', open: 'names the user who revoked a key; read with the key' },
   { table: 'platform.blob', placement: 'local', open: 'no persons' },
   { table: 'platform.file', placement: 'local', open: 'read by account, or through the record that holds it' },
 ]

@@ -176,7 +176,7 @@ export async function catchUp(pool: Pool, projections: readonly Projection[]): P
     for (const projection of held ? [] : behind) if (!passed.includes(projection) && (await step(pool, projection)).seen > 0) moved = true
     if (moved) until = Date.now() + 60_000
     else await sleep(10)
-    if (Date.now() > until) throw new Error('an open transaction holds the projections back')
+    if (Date.now() > until) throw new Error('an open transaction is blocking the projections')
   }
 }
 

@@ -52,7 +52,7 @@ async function rewrite(sent: Uint8Array): Promise<Rewritten> {
     // Limit the output: a small file can reference the same samples a thousand times.
     const most = 2 * sent.length + 1_000_000
     target.onwrite = (_start, end) => {
-      if (end > most) throw new Error('more comes out than was sent')
+      if (end > most) throw new Error('the output is much larger than the upload')
     }
     const output = new Output({ format, target })
     const work = await Conversion.init({ input, output, tags: {}, copy: { mode: 'forced', shiftTolerance: Infinity } })

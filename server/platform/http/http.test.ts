@@ -53,22 +53,16 @@ describe('a body', () => {
     ['with a wrong type deep inside', { body: JSON.stringify({ ...right, muted: ['a', 7] }) }, 400, 'INVALID', ['body.muted.1']],
     ['with over-long text', { body: JSON.stringify({ ...right, muted: ['长'.repeat(61)] }) }, 400, 'INVALID', ['body.muted.0']],
     ['with a null character', { body: String.raw`{"muted":["a\u0000b"],"digest":true}` }, 400, 'INVALID', ['body.muted.0']],
-    ['with half a character', { body: String.raw`{"muted":["\ud800"],"digest":true}` }, 400, 'INVALID', ['body.muted.0']],
+    ['with an unpaired surrogate', { body: String.raw`{"muted":["\ud800"],"digest":true}` }, 400, 'INVALID', ['body.muted.0']],
+    ['with a __proto__ key', { body: '{"muted":[],"digest":true,"__proto__":{"admin":true}}' }, 400, 'INVALID', ['body.__proto__']],
     [
-      'that reaches for the prototype',
-      { body: '{"muted":[],"digest":true,"__proto__":{"admin":true}}' },
-      400,
-      'INVALID',
-      ['body.__proto__'],
-    ],
-    [
-      'that reaches for it in disguise',
+      'with an escaped __proto__ key',
       { body: String.raw`{"muted":[],"digest":true,"\u005f_proto__":1}` },
       400,
       'INVALID',
       ['body.__proto__'],
     ],
-    ['with a number beyond numbers', { body: '{"muted":[],"digest":1e400}' }, 400, 'INVALID', ['body.digest']],
+    ['with a number that overflows', { body: '{"muted":[],"digest":1e400}' }, 400, 'INVALID', ['body.digest']],
     [
       'nested ten thousand deep',
       { body: `{"muted":${'['.repeat(10_000)}${']'.repeat(10_000)},"digest":true}` },
@@ -84,7 +78,7 @@ describe('a body', () => {
       undefined,
     ],
     ['of more than a megabyte', { body: JSON.stringify({ ...right, muted: ['x'.repeat(1_100_000)] }) }, 413, 'TOO_LARGE', []],
-  ] as [string, Sent, number, string, string[] | undefined][])('%s', async (_name, sent, status, code, fields) => {
+  ] as [string, Sent, number, string, string[] | undefined][])('%s is rejected', async (_name, sent, status, code, fields) => {
     const answer = await send(sent)
     expect(answer).toMatchObject({
       status,
@@ -132,15 +126,15 @@ describe('a body', () => {
 describe('a URL', () => {
   test.each([
     ['that does not exist', 'GET', '/api/nothing', 404, 'NOT_FOUND'],
-    ['known by another method', 'DELETE', '/api/me', 404, 'NOT_FOUND'],
+    ['with an unsupported method', 'DELETE', '/api/me', 404, 'NOT_FOUND'],
     ['with broken percent signs', 'GET', '/api/organisations/%E0%A4%A', 400, 'BAD_ADDRESS'],
     ['with a null character', 'GET', '/api/areas/%00', 400, 'INVALID'],
-    ['with an id that is none', 'GET', '/api/organisations/1', 400, 'INVALID'],
+    ['with a malformed id', 'GET', '/api/organisations/1', 400, 'INVALID'],
     ['with an id much too long', 'GET', `/api/organisations/${'a'.repeat(5000)}`, 414, 'BAD_ADDRESS'],
-    ['with unknown questions', 'GET', '/api/me?admin=1', 400, 'INVALID'],
-    ['asked twice for one thing', 'GET', '/api/areas?q=a&q=b', 400, 'INVALID'],
-    ['outside the interface', 'GET', '/..%2f..%2fetc/passwd', 404, 'NOT_FOUND'],
-  ])('%s', async (_name, method, path, status, code) => {
+    ['with an unknown query parameter', 'GET', '/api/me?admin=1', 400, 'INVALID'],
+    ['with a repeated query parameter', 'GET', '/api/areas?q=a&q=b', 400, 'INVALID'],
+    ['with path traversal', 'GET', '/..%2f..%2fetc/passwd', 404, 'NOT_FOUND'],
+  ])('%s is rejected', async (_name, method, path, status, code) => {
     expect(await send({ method }, path)).toMatchObject({
       status,
       type: 'application/problem+json; charset=utf-8',
@@ -164,7 +158,7 @@ describe('a request', () => {
     // The second host simulates a forwarded port.
     for (const host of ['localhost:3000', '127.0.0.1:8080'])
       expect(await send({ body, headers: { origin: `http://${host}`, host } }), host).toMatchObject({ status: 200 })
-    expect(await send({ body, headers: { origin: 'http://localhost:9999', host: 'localhost:3000' } }), 'its neighbour').toMatchObject({
+    expect(await send({ body, headers: { origin: 'http://localhost:9999', host: 'localhost:3000' } }), 'another port').toMatchObject({
       status: 403,
     })
     // DNS rebinding: an attacker's host name is another origin, although both headers match.
@@ -172,7 +166,7 @@ describe('a request', () => {
   })
 
   test.each([
-    ['with headers beyond bounds', `GET /api/me HTTP/1.1\r\nhost: x\r\nx-long: ${'a'.repeat(40_000)}\r\n\r\n`, 431, 'HEADERS_TOO_LARGE'],
+    ['with oversized headers', `GET /api/me HTTP/1.1\r\nhost: x\r\nx-long: ${'a'.repeat(40_000)}\r\n\r\n`, 431, 'HEADERS_TOO_LARGE'],
     ['that is not HTTP', 'HELLO\r\n\r\n', 400, 'BAD_REQUEST'],
     ['with two lengths', 'PUT /api/me HTTP/1.1\r\nhost: x\r\ncontent-length: 3\r\ncontent-length: 4\r\n\r\nabc', 400, 'BAD_REQUEST'],
   ])('%s gets a problem response on the raw socket', async (_name, sent, status, code) => {

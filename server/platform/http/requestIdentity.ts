@@ -52,6 +52,7 @@ export function queryOf(request: FastifyRequest): Record<string, unknown> {
   return query
 }
 
+/** Builds the caller from a request's session cookie and headers. Without a valid session the caller has no account. */
 export async function identify(parts: Doorkeeper, operation: Operation, request: FastifyRequest, language: 'zh' | 'en'): Promise<Caller> {
   const [token, deviceId] = [cookieOf(request, sessionCookie), deviceIdOf(request)]
   const account = token === undefined || deviceId === undefined ? undefined : await parts.sessions.recognise(token, deviceId)

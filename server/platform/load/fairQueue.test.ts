@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { DomainError } from '../runtime/errors.ts'
 import { FairQueue } from './fairQueue.ts'
 
-/** Work that ends when it is told to. */
+/** Creates work that runs until the test ends it. */
 function held() {
   const running: string[] = []
   const ends: (() => void)[] = []
@@ -28,7 +28,7 @@ test('when one client sends 46 requests, the excess is rejected and other client
   const many = Array.from({ length: 46 }, (_, n) => turns.run('one', job.work(`one ${n}`)))
   const settled = Promise.allSettled(many)
   const other = turns.run('other', job.work('other'))
-  expect(job.running, 'a place is left to somebody else').toEqual(['one 0', 'other'])
+  expect(job.running, 'one slot is left for another client').toEqual(['one 0', 'other'])
   await job.endFirst()
   await job.endFirst()
   expect(await other).toBe('other')
@@ -36,7 +36,7 @@ test('when one client sends 46 requests, the excess is rejected and other client
   expect(job.running).toEqual(['one 0', 'other', 'one 1', 'late'])
   for (let n = 0; n < 50; n += 1) await job.endFirst()
   expect(await late).toBe('late')
-  expect(refusedOf(await settled), 'one at work, ten waiting').toBe(35)
+  expect(refusedOf(await settled), 'one running, ten waiting').toBe(35)
 })
 
 test('waiting clients are served round-robin', async () => {

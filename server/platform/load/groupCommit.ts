@@ -84,7 +84,7 @@ export class Batch<In, Out> {
       this.#pool,
       async (ctx) => {
         const outcomes = await this.#work(ctx, inputs)
-        if (outcomes.length !== inputs.length) throw new Error('a group must answer each of its calls')
+        if (outcomes.length !== inputs.length) throw new Error('a batch handler must return one result per call')
         return outcomes
       },
       { selves, planned: 'once' },

@@ -35,7 +35,7 @@ export class Channels implements DigestGateway {
     })
     if (phone !== undefined) ways.push(this.#sendText(this.#secrets.open(phone), items.length, sent))
     const results = await Promise.allSettled(ways)
-    if (ways.length > 0 && results.every(({ status }) => status === 'rejected')) throw new Error('no way worked')
+    if (ways.length > 0 && results.every(({ status }) => status === 'rejected')) throw new Error('every notification channel failed')
     return sent
   }
 

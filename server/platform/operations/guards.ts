@@ -27,11 +27,10 @@ export interface Guards<C> {
 
 /** @throws Error when the contract declares an access rule that has no guard */
 export function mustKeep({ id, access }: Operation, guards: Guards<never> = {}): void {
-  const said = `${id} promises in its contract`
-  if ('notSameAs' in access && guards.hands === undefined)
-    throw new Error(`${said} another person: say who that must not be (handleGuarded)`)
-  if ('only' in access && guards.named === undefined) throw new Error(`${said} it to some of a role only: say who (handleGuarded)`)
-  if ('side' in access && guards.sides === undefined) throw new Error(`${said} a side: say who stands on which (handleGuarded)`)
+  const said = `${id} declares the access rule`
+  if ('notSameAs' in access && guards.hands === undefined) throw new Error(`${said} notSameAs: pass the guard "hands" to handleGuarded`)
+  if ('only' in access && guards.named === undefined) throw new Error(`${said} only: pass the guard "named" to handleGuarded`)
+  if ('side' in access && guards.sides === undefined) throw new Error(`${said} side: pass the guard "sides" to handleGuarded`)
 }
 
 /** @throws DomainError NOT_ALLOWED, NOT_FOUND, NOT_YOURS for the other side, SAME_PERSON */

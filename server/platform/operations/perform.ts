@@ -23,7 +23,7 @@ export interface Asked {
 export type Perform = (ctx: Context, operation: Operation, caller: Caller, asked: Asked) => Promise<unknown>
 
 const onlyJson = (): never => {
-  throw new Error('what is performed answers with its JSON and nothing else')
+  throw new Error('an operation run with perform can only return JSON')
 }
 const bare = { cookie: onlyJson, bytes: onlyJson, kept: onlyJson } as ResponseExtras
 
@@ -72,7 +72,7 @@ export function performer(
       }),
     async performTogether(ctx, operation, asked) {
       const h = handlerOf(operation)
-      if (h.kind !== 'batch') throw new Error(`${operation.id} is not answered in groups`)
+      if (h.kind !== 'batch') throw new Error(`${operation.id} has no batch handler`)
       const calls = await Promise.all(
         asked.map(({ caller, ...rest }) => judged(ctx, operation, caller, rest).catch((error: unknown) => refusal(error))),
       )

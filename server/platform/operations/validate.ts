@@ -78,7 +78,7 @@ const bytesWanted = {
 export function validateResponse(operation: Operation, answer: unknown): void {
   const promised: unknown = operation.returns.parse(answer)
   const surplus = beyond(JSON.parse(JSON.stringify(answer ?? null)), promised, operation.id)
-  if (surplus !== undefined) throw new Error(`the answer says more than its contract: ${surplus}`)
+  if (surplus !== undefined) throw new Error(`the response has a field that its contract does not declare: ${surplus}`)
 }
 
 /** The first path at which `value` holds something that `promised` does not. */

@@ -35,7 +35,7 @@ test('Node, SQL and column defaults all follow a clock set to a leap day', async
     expect(Date.parse(moment) - leapDay.getTime(), who).toBeGreaterThanOrEqual(0)
     expect(Date.parse(moment) - leapDay.getTime(), who).toBeLessThan(30_000)
   }
-  expect(new Date(0).toISOString(), 'a moment that is written out stays what it is').toBe('1970-01-01T00:00:00.000Z')
+  expect(new Date(0).toISOString(), 'an explicit date is not shifted').toBe('1970-01-01T00:00:00.000Z')
   expect(new Date(0)).toBeInstanceOf(Date)
 })
 

@@ -224,7 +224,7 @@ export class Secrets {
       seen = now
       try {
         this.#now = prepare(parse(path, readFileSync(path, 'utf8')))
-        log.info('the key file was read anew')
+        log.info('the key file was reloaded')
       } catch (error) {
         log.error({ error }, 'the key file cannot be used; the keys stay as they are')
       }

@@ -13,7 +13,10 @@ const calls = Object.entries<Record<string, Described>>(swagger.paths).flatMap((
   Object.entries(methods).map(([method, described]) => ({ path, method, ...described })),
 )
 
-/** Calls an operation by its summary, with those of the values that the schema names. @throws Error unless the answer is valid by the schema */
+/**
+ * Creates a client that calls an operation by its summary and sends only the parameters that the schema declares.
+ * @throws Error when a call fails or its response does not match the schema
+ */
 export const genericClient =
   (base: string, always: Values) =>
   async <T = Values>(summary: string, given: Values = {}): Promise<T> => {

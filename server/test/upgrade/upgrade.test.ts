@@ -1,4 +1,4 @@
-/** Data that released versions wrote opens whole in this version. The fixtures come from makeFixture.ts; add one for each release. */
+/** Data from released versions upgrades to this version without loss. The fixtures come from makeFixture.ts; add one for each release. */
 import { randomBytes } from 'node:crypto'
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -87,7 +87,7 @@ describe.each(startingPoints)('data of $name', ({ release, isStranded, replaced 
       expect(shrunk.map(([table]) => table).toSorted()).toEqual(replaced)
     })
 
-    test('opens every sealed value with the old key file and finds it by its hash', async () => {
+    test('decrypts every encrypted value with the old key file and finds it by its hash', async () => {
       const { secrets } = upgraded.services
       let opened = 0
       for (const { table, sealed = [] } of [...platformTables, ...modules.flatMap((module) => module.tables)]) {

@@ -1,4 +1,7 @@
-/** What one page receives. Its connection has slots of sound and picture, more as more people come; who is in a slot changes without a new offer. */
+/**
+ * The media that one client receives. Its connection has audio/video slots, added as people join. A slot can switch to another sender
+ * without a new SDP offer.
+ */
 import { randomInt } from 'node:crypto'
 import { Audio, Video } from 'node-datachannel'
 import type { Peer } from './peer.ts'
@@ -6,10 +9,16 @@ import { askedAgain, partsOf, rtcp, types } from './rtcp.ts'
 import { withoutCandidates } from './sdp.ts'
 import type { Packet, Stream, Taker } from './uplink.ts'
 
-/** Packets that an outlet sends again in a second, and the same one how often. A page asks without pause: on a full line that would keep it full. */
+/**
+ * Retransmission limits per track: packets per second, and the minimum interval for one packet. Clients send NACKs constantly, which would
+ * keep a congested link congested.
+ */
 const again = { sound: 20, picture: 100, milliseconds: 50 }
 
-/** Sound or picture of a slot. Whatever stream feeds it, the page sees one whose numbers and times run on. */
+/**
+ * A slot's audio or video track. It rewrites sequence numbers and timestamps, so that the client sees one continuous stream when the source
+ * changes.
+ */
 class Outlet implements Taker {
   readonly mid: string
   readonly #isSound: boolean
@@ -17,11 +26,11 @@ class Outlet implements Taker {
   readonly #ssrc = randomInt(2, 2 ** 32)
   readonly #send: (packet: Buffer) => boolean
   #stream: Stream | undefined
-  /** The first packet that was taken of the stream, and what is added to its numbers; undefined: one to begin with is awaited. */
+  /** The source's first forwarded packet, and the offsets added to its numbers. Undefined while waiting for a packet to start from. */
   #from: { index: number; sequence: number; time: number; pictureId: number } | undefined
   #last = { index: 0, sequence: randomInt(0x4000), time: 0, pictureId: 0, at: 0 }
   #sent = { packets: 0, bytes: 0 }
-  /** When each was last sent again, in this second. */
+  /** The retransmissions in the current second, with the last time for each packet. */
   #again = { second: 0, packets: 0, at: new Map<number, number>() }
 
   constructor(peer: Peer, slot: number, isSound: boolean) {
@@ -84,7 +93,7 @@ class Outlet implements Taker {
     this.#send(rtcp(types.senderReport, 0, [this.#ssrc, seconds, fraction, time + this.#from.time, this.#sent.packets, this.#sent.bytes]))
   }
 
-  /** The page has lost packets, or cannot go on without a key frame. */
+  /** Handles the client's RTCP feedback: NACKs and key frame requests. */
   #hear(compound: Buffer): void {
     for (const { type, count, part } of partsOf(compound)) {
       if (part.readUInt32BE(8) !== this.#ssrc || count !== 1) continue
@@ -133,7 +142,8 @@ export class Down {
     if (!grows && this.#offers !== 1) return this.#tell({ mids })
     this.#awaitsAnswer = true
     const sdp = await this.peer.describe('offer')
-    // Only the second says where to call. A page that called while its first answer was being read would be refused, one in some hundred.
+    // Only the second offer has ICE candidates. Otherwise one client in a few hundred would connect while its first answer is being
+    // processed, and be rejected.
     this.#tell({ sdp: ++this.#offers === 1 ? withoutCandidates(sdp) : sdp, mids })
   }
 
@@ -143,7 +153,7 @@ export class Down {
     return this.want(this.#wanted)
   }
 
-  /** Whoever has a slot keeps it. */
+  /** Assigns senders to slots. A sender that already has a slot keeps it. */
   #seat(wanted: readonly Fed[]): Record<string, string> {
     const mids: Record<string, string> = {}
     const standing = wanted.filter(({ seat }) => !this.#slots.some((slot) => slot.seat === seat))

@@ -1,4 +1,4 @@
-/** The built-in engine: it passes packets on and decodes nothing. */
+/** The built-in SFU (selective forwarding unit). It forwards packets without decoding them. */
 import { createSocket } from 'node:dgram'
 import { once } from 'node:events'
 import { Down } from './downlink.ts'
@@ -7,10 +7,13 @@ import { Peer } from './peer.ts'
 import { Up } from './uplink.ts'
 
 const tickMilliseconds = 20
-/** Silence is sent every 400 ms. */
+/** A sender counts as active this long after its last packet. Even silence sends one every 400 ms. */
 const flowingMilliseconds = 1500
 
-/** @param port 0: any @throws Error when it is taken */
+/**
+ * @param port 0 for any free port
+ * @throws Error if the port is in use
+ */
 async function freePort(port: number): Promise<number> {
   const probe = createSocket('udp4').bind(port)
   await once(probe, 'listening')
@@ -71,7 +74,7 @@ export async function openForwarder(settings: MediaSettings, report: (what: Repo
       const stops = (['sound', 'large'] as const).map((kind) => {
         const taker = {
           take({ bytes, index, time }: { bytes: Buffer; index: number; time: number }) {
-            // As it came, whoever took it before.
+            // Restore the original header, which another consumer may have overwritten.
             bytes.writeUInt16BE(index & 0xffff, 2)
             bytes.writeUInt32BE(time, 4)
             take(kind, bytes)

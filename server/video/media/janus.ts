@@ -1,6 +1,6 @@
 /**
- * Janus' VideoRoom as the engine, spoken to in its JSON. Pages never talk to it, they only send it packets; what is recorded it copies to a port here.
- * When the line to it ends, this process ends, and Janus forgets its session.
+ * Uses Janus VideoRoom as the SFU, through its JSON API. Clients send only media to Janus, never signalling. For recording, Janus forwards
+ * RTP to a local port. If the connection to Janus closes, this process exits and Janus drops the session.
  */
 import { randomUUID } from 'node:crypto'
 import { createSocket } from 'node:dgram'
@@ -31,7 +31,7 @@ interface Said {
 const errors = { roomExists: 427, noSuchFeed: 428 }
 const patienceMilliseconds = 10_000
 
-/** One session, and its handles. */
+/** Opens a Janus session, to which plugin handles can be attached. */
 async function openSession(url: string, secret: string) {
   const socket = new WebSocket(url, 'janus-protocol')
   const [[{ socket: line }]] = (await Promise.all([once(socket, 'upgrade'), once(socket, 'open')])) as [
@@ -39,7 +39,7 @@ async function openSession(url: string, secret: string) {
     unknown,
   ]
   socket.on('close', () => {
-    throw new Error('the line to Janus ended')
+    throw new Error('the connection to Janus closed')
   })
   const waiting = new Map<string, (said: Said) => void>()
   const handles = new Map<number, (said: Said) => void>()
@@ -50,12 +50,12 @@ async function openSession(url: string, secret: string) {
   })
   const session: { session_id?: number | undefined } = {}
 
-  /** @param bearable an error of the plugin that is none here */
+  /** Sends a request and waits for the reply. The last argument is a plugin error code to treat as success. */
   function ask(janus: string, more: object = {}, bearable?: number): Promise<Said> {
     const transaction = randomUUID()
     socket.send(JSON.stringify({ janus, transaction, apisecret: secret, ...session, ...more }))
     return new Promise<Said>((done, fail) => {
-      const timer = setTimeout(() => fail(new Error('Janus does not answer')), patienceMilliseconds)
+      const timer = setTimeout(() => fail(new Error('the request to Janus timed out')), patienceMilliseconds)
       waiting.set(transaction, (said) => {
         if (said.janus === 'ack' && janus === 'message') return
         clearTimeout(timer)
@@ -67,10 +67,10 @@ async function openSession(url: string, secret: string) {
   }
 
   session.session_id = (await ask('create')).data?.id
-  // Unanswered, it ends the process.
+  // A keepalive timeout is an unhandled rejection, which ends the process on purpose.
   setInterval(() => void ask('keepalive'), 5000)
   return {
-    /** Where Janus sees this process. */
+    /** This process's address as seen by Janus. */
     address: line.localAddress,
     async attach(hear: (said: Said) => void) {
       const id = (await ask('attach', { plugin: 'janus.plugin.videoroom' })).data?.id ?? 0
@@ -89,11 +89,11 @@ interface Seat {
   room: string
   up?: Handle
   down?: Handle
-  /** `feed mid` of each stream that comes down. */
+  /** `feed mid` of each subscribed stream. */
   taken: Set<string>
   wanted: Wanted[]
   awaitsAnswer: boolean
-  /** Mids under which packets come up. */
+  /** The mids on which Janus is receiving packets. */
   flowing: Set<string>
   untap?: (() => Promise<void>) | undefined
 }
@@ -124,7 +124,7 @@ export async function openJanus({ url, secret }: NonNullable<MediaSettings['janu
     report({ said: 'down', seat: id, mids: Object.fromEntries(mids), ...(said.jsep === undefined ? {} : { sdp: said.jsep.sdp }) })
   }
 
-  /** Janus takes away by itself what came from somebody who has left. */
+  /** Updates a seat's subscriptions. Janus itself removes the streams of publishers who have left. */
   async function subscribe(id: string, seat: Seat): Promise<void> {
     if (seat.awaitsAnswer) return
     const isThere = (name: string) => seats.has(streamOf(name).feed ?? '')
@@ -139,19 +139,19 @@ export async function openJanus({ url, secret }: NonNullable<MediaSettings['janu
       seat.down === undefined ? { request: 'join', ptype: 'subscriber', room: seat.room, streams: more } : { request: 'update', ...change }
     const down = seat.down ?? (await session.attach(hearDown(id, seat)))
     const said = await down.say(body, undefined, errors.noSuchFeed)
-    // Somebody left at this moment; a new wish follows.
+    // A publisher has just left. An updated subscription list will follow.
     if (said.plugindata?.data.error !== undefined) return void (seat.down === undefined && (await down.detach()))
     seat.down = down
     seat.taken = new Set(wanted)
   }
 
-  /** Has Janus copy a stream to a port of ours. @returns ends it */
+  /** Makes Janus forward a stream to a local UDP port. @returns a function that stops it */
   async function copy(id: string, room: string, kind: 'sound' | 'large', take: (packet: Buffer) => void): Promise<() => Promise<unknown>> {
     const isSix = session.address.includes(':')
     const port = createSocket(isSix ? 'udp6' : 'udp4').bind(0, session.address)
     await once(port, 'listening')
     const ssrc = Buffer.from(randomUUID().slice(0, 8), 'hex').readUInt32BE() >>> 1 || 1
-    // Whoever does not know the number cannot write into a recording.
+    // The random SSRC stops other senders from injecting packets into the recording.
     port.on('message', (packet) => packet.length >= 12 && packet.readUInt32BE(8) === ssrc && take(packet))
     const streams = [{ mid: String(kinds.indexOf(kind)), port: port.address().port, ssrc }]
     const whose = { room, publisher_id: id }

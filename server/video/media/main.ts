@@ -1,16 +1,16 @@
-/** The media process. It holds nothing that is not made anew when pages come again, so whatever goes wrong with it as a whole, it just ends. */
+/** The media process. All its state is rebuilt when clients reconnect, so it simply exits on any fatal error. */
 import type { Forwarding, MediaSettings, Order, Report } from './orders.ts'
 import { withoutCandidates, withSturdySound } from './sdp.ts'
 import { Tape } from './recording.ts'
 
-// Not `exit`: that waits for the threads of the native library.
+// `process.exit` would wait for the native library's threads.
 const end = () => process.kill(process.pid, 'SIGKILL')
 process.on('disconnect', end)
 process.on('uncaughtException', (error) => {
-  console.error(`视频进程结束 / the media process ends: ${error.message}`)
+  console.error(`视频进程结束 / the media process is exiting: ${error.message}`)
   end()
 })
-// Ctrl-C reaches every process of the terminal; the web process ends this one when the recordings are written.
+// Ignore Ctrl-C. The web process stops this one after the recordings are written.
 process.on('SIGINT', () => {})
 
 function report(what: Report): void {
@@ -25,7 +25,7 @@ async function start(settings: MediaSettings): Promise<Forwarding> {
 
 const started = start(JSON.parse(process.env['VIDEO'] ?? '{}') as MediaSettings)
 const tapes = new Map<string, Tape>()
-/** The orders of a seat are carried out one after the other. */
+/** One queue per seat, so that its commands run in order. */
 const turns = new Map<string, Promise<void>>()
 
 async function carryOut(order: Order): Promise<void> {

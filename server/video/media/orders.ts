@@ -1,19 +1,22 @@
-/** What the web process and the media process say to each other. A seat is one stay of one person; nothing here knows who that is. */
+/**
+ * IPC messages between the web process and the media process. A seat is one person's connection; the media process does not know the
+ * person.
+ */
 
 export interface MediaSettings {
-  /** The one UDP port of the built-in engine; undefined: any that is free. */
+  /** The built-in engine's single UDP port. Default: any free port. */
   port?: number | undefined
-  /** The address at which pages reach this machine, when it is none of its own (NAT). */
+  /** This machine's public address, if it is behind NAT. */
   address?: string | undefined
-  /** Janus does the forwarding. */
+  /** If set, Janus replaces the built-in engine. */
   janus?: { url: string; secret: string } | undefined
 }
 
-/** What goes up from a page, in the order of its offer. */
+/** The streams that a client sends, in SDP offer order: audio, large video, small video. */
 export const kinds = ['sound', 'large', 'small'] as const
 export type Kind = (typeof kinds)[number]
 
-/** The sound of a seat, and one of its pictures. */
+/** A subscription to a seat's audio, and optionally to one of its video sizes. */
 export interface Wanted {
   seat: string
   picture: 'large' | 'small' | null
@@ -30,22 +33,24 @@ export type Order = { seat: string } & (
 
 export type Report =
   | { said: 'answer'; seat: string; sdp: string }
-  /** What the seat sends can be received from now on. */
+  /** Other seats can now subscribe to this one. */
   | { said: 'live'; seat: string }
-  /** @param mids the seat that comes down under each */
+  /** The seat's downlink changed. `mids` maps each mid to the seat that it carries. */
   | { said: 'down'; seat: string; sdp?: string; mids: Record<string, string> }
   | { said: 'failed'; seat: string; why: string }
   | { said: 'written'; path: string }
-  /** Twice a second, and so a sign of life: the seats from which packets come. */
+  /** The seats that are sending packets. Sent twice a second, so it is also the heartbeat. */
   | { said: 'flowing'; seats: string[] }
 
-/** The part of an engine that touches packets: the built-in forwarder, or Janus. Whatever throws or rejects fails that seat alone. */
+/** The interface of an SFU: the built-in forwarder or Janus. An error fails only the affected seat. */
 export interface Forwarding {
   publish(seat: string, room: string, offer: string): Promise<void>
-  /** Replaces what comes down to a seat. */
+  /** Replaces a seat's subscriptions. */
   receive(seat: string, room: string, wanted: Wanted[]): Promise<void>
   answer(seat: string, sdp: string): Promise<void>
-  /** Hands over each RTP packet of sound and large picture as well, only for the time of the call; undefined: no more. */
+  /**
+   * Also passes each RTP packet of audio and large video to the callback. The buffer is valid only during the call. Pass undefined to stop.
+   */
   tap(seat: string, take: ((kind: 'sound' | 'large', packet: Buffer) => void) | undefined): Promise<void>
   askKeyFrame(seat: string): void
   leave(seat: string): Promise<void>

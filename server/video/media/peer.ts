@@ -1,4 +1,4 @@
-/** One connection with a page. ICE, DTLS and SRTP are libdatachannel's; what is said in RTCP is ours. */
+/** One WebRTC connection to a client. libdatachannel handles ICE, DTLS and SRTP; our code handles RTCP. */
 import { type Audio, PeerConnection, type Track, type Video } from 'node-datachannel'
 import { withAddress } from './sdp.ts'
 
@@ -11,7 +11,7 @@ export class Peer {
   readonly #connection: PeerConnection
   readonly #address: string | undefined
   readonly #gathered: Promise<void>
-  /** Held, or the collector would close them. */
+  /** Referenced here so that garbage collection does not close them. */
   readonly #tracks: Track[] = []
 
   constructor({ port, address }: Place, onState: (state: 'connected' | 'failed') => void) {
@@ -30,7 +30,7 @@ export class Peer {
     this.#gathered = new Promise((done) => this.#connection.onGatheringStateChange((state) => state === 'complete' && done()))
   }
 
-  /** @returns sends a packet, which is copied; false while it cannot */
+  /** Adds a track. @returns a function that sends a copy of a packet, and returns false while the track is not open */
   add(media: Audio | Video, onPacket: (packet: Buffer) => void): (packet: Buffer) => boolean {
     const track = this.#connection.addTrack(media)
     this.#tracks.push(track)
@@ -51,7 +51,7 @@ export class Peer {
   }
 
   async describe(type: 'offer' | 'answer'): Promise<string> {
-    // The library takes a description for a closed connection without a word, and ends the whole process at the next step.
+    // On a closed connection the library silently accepts a description, and then crashes the process.
     if (this.#connection.signalingState() !== (type === 'offer' ? 'stable' : 'have-remote-offer')) throw new Error('the connection ended')
     this.#connection.setLocalDescription(type)
     await this.#gathered

@@ -1,14 +1,14 @@
 /**
- * A recording while it runs: packets as they came, appended twice a second, so that whatever is killed, the file is good up to there.
- * An entry is: kind (1 byte) · milliseconds since the start (4) · length (2) · the RTP packet. webm.ts makes something that plays of it.
+ * The raw recording file ("tape"). Packets are appended twice a second in order of arrival, so the file is usable after a crash. An entry
+ * is: kind (1 byte), milliseconds since the start (4), length (2), RTP packet. webm.ts converts the file to WebM.
  */
 import { createReadStream, createWriteStream, type WriteStream } from 'node:fs'
 import { payloadOf, readVp8 } from './rtp.ts'
 
-/** `time` has no packet: it says that the recording still ran. */
+/** A `time` entry has no packet. It shows that the recording was still running. */
 const entryKinds = ['time', 'sound', 'large'] as const
 const head = 7
-/** A player can jump only to a key frame, and a picture that lost a packet stands until the next. */
+/** The key frame interval. Players can seek only to key frames, and after packet loss the video freezes until the next one. */
 const keyFrameMilliseconds = 5000
 
 export interface Entry {
@@ -65,7 +65,7 @@ export class Tape {
   }
 }
 
-/** The entries of a tape, some at a time; one that was cut short is left out. */
+/** Reads a tape's entries in batches, and skips a truncated last entry. */
 export async function* readTape(path: string): AsyncGenerator<Entry[]> {
   let rest = Buffer.alloc(0)
   for await (const chunk of createReadStream(path, { highWaterMark: 2 ** 20 }) as AsyncIterable<Buffer>) {

@@ -1,8 +1,8 @@
-/** What sender and receiver tell each other beside the packets (RFC 3550, 4585). */
+/** RTCP packet types (RFC 3550, 4585). */
 
 export const types = { senderReport: 200, receiverReport: 201, transport: 205, payload: 206 } as const
 
-/** @param words what follows the head, 32 bits each */
+/** Builds an RTCP packet. @param words the 32-bit words after the header */
 export function rtcp(type: number, count: number, words: readonly number[], rest: Buffer = Buffer.alloc(0)): Buffer {
   const packet = Buffer.alloc(4 + 4 * words.length + 4 * Math.ceil(rest.length / 4))
   packet.writeUInt32BE((((0x80 | count) << 24) | (type << 16) | (packet.length / 4 - 1)) >>> 0)
@@ -11,7 +11,7 @@ export function rtcp(type: number, count: number, words: readonly number[], rest
   return packet
 }
 
-/** The parts of a compound packet that are long enough to name a source. */
+/** Splits a compound packet, skipping parts that are too short to contain a source. */
 export function* partsOf(compound: Buffer): Generator<{ type: number; count: number; part: Buffer }> {
   for (let at = 0; at + 4 <= compound.length;) {
     const end = at + 4 * (compound.readUInt16BE(at + 2) + 1)
@@ -21,7 +21,7 @@ export function* partsOf(compound: Buffer): Generator<{ type: number; count: num
   }
 }
 
-/** The sequence numbers that a NACK asks for. */
+/** Yields the sequence numbers that a NACK requests. */
 export function* askedAgain(part: Buffer): Generator<number> {
   for (let at = 12; at + 4 <= part.length; at += 4) {
     const [first, mask] = [part.readUInt16BE(at), part.readUInt16BE(at + 2)]
@@ -31,9 +31,9 @@ export function* askedAgain(part: Buffer): Generator<number> {
 }
 
 /**
- * When each packet arrived: from this the browser sees a queue grow before anything is lost, and sends less.
+ * Builds transport-wide congestion feedback. The arrival times let the browser lower its bitrate before packets are lost.
  * Source: draft-holmer-rmcat-transport-wide-cc-extensions-01, 3.1.
- * @param arrivals milliseconds, by number from `first` on; undefined where one did not come
+ * @param arrivals milliseconds, by sequence number from `first`; undefined for a lost packet
  */
 export function arrivalReport(ssrc: number, count: number, first: number, arrivals: readonly (number | undefined)[]): Buffer {
   const reference = Math.floor((arrivals.find((at) => at !== undefined) ?? 0) / 64)

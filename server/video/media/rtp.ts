@@ -1,4 +1,4 @@
-/** Reading RTP (RFC 3550), its header extensions (RFC 8285) and the first bytes of VP8 in it (RFC 7741). Bytes that are missing read as 0. */
+/** Parses RTP (RFC 3550), its header extensions (RFC 8285) and the VP8 payload descriptor (RFC 7741). Missing bytes read as 0. */
 
 export const isRtcp = (packet: Buffer): boolean => (packet[1] ?? 0) >= 192 && (packet[1] ?? 0) <= 223
 
@@ -6,14 +6,14 @@ const hasExtension = (packet: Buffer) => ((packet[0] ?? 0) & 0x10) !== 0
 const afterSources = (packet: Buffer) => 12 + 4 * ((packet[0] ?? 0) & 15)
 const wordAt = (packet: Buffer, at: number) => ((packet[at] ?? 0) << 8) | (packet[at + 1] ?? 0)
 
-/** Empty when it is padding alone, with which browsers try the line. */
+/** Returns the payload. It is empty for padding-only packets, which browsers send to probe bandwidth. */
 export function payloadOf(packet: Buffer): Buffer {
   const at = afterSources(packet)
   const padding = ((packet[0] ?? 0) & 0x20) === 0 ? 0 : (packet.at(-1) ?? 0)
   return packet.subarray(hasExtension(packet) ? at + 4 + 4 * wordAt(packet, at + 2) : at, Math.max(0, packet.length - padding))
 }
 
-/** The two bytes of a one-byte header extension. */
+/** Reads the 16-bit value of an extension in the one-byte header format. */
 export function extensionOf(packet: Buffer, id: number): number | undefined {
   const start = afterSources(packet)
   if (!hasExtension(packet) || wordAt(packet, start) !== 0xbede) return undefined
@@ -26,16 +26,16 @@ export function extensionOf(packet: Buffer, id: number): number | undefined {
   return undefined
 }
 
-/** The number nearest to `near` that ends in these 16 bits. */
+/** Extends a 16-bit sequence number to the value closest to `near`. */
 export const unwrap = (sequence: number, near: number): number => near + (((sequence - near) << 16) >> 16)
 
 export interface Vp8 {
   /** The first packet of a frame. */
   begins: boolean
   beginsKeyFrame: boolean
-  /** Where in the payload its picture id of 15 bits stands; 0: it has none. */
+  /** Offset of the 15-bit picture id in the payload, or 0 if there is none. */
   pictureIdAt: number
-  /** Bytes before those of the frame. */
+  /** Length of the payload descriptor in bytes. */
   header: number
 }
 

@@ -1,6 +1,8 @@
-/** The little that is read and changed in session descriptions (RFC 8866). */
+/** Minimal parsing and editing of SDP (RFC 8866). */
 
-/** The server is the one that can be reached: it answers whoever calls with the right password, and calls no address that a page names. */
+/**
+ * Removes ICE candidates. The server only answers clients that have the ICE password, and never contacts an address that a client supplies.
+ */
 export const withoutCandidates = (sdp: string): string =>
   sdp
     .split(/(?<=\n)/)
@@ -8,8 +10,8 @@ export const withoutCandidates = (sdp: string): string =>
     .join('')
 
 /**
- * Lost sound is asked for again, which browsers do only when told: without it a fifth is gone at 20 % loss. Silence is not sent, so that thirty who
- * listen cost little.
+ * Enables NACK, FEC and DTX for Opus. Browsers retransmit audio only if the SDP says so; otherwise 20 % packet loss drops a fifth of it.
+ * DTX skips silence, so thirty listeners use little bandwidth.
  */
 export function withSturdySound(sdp: string): string {
   return sdp
@@ -24,24 +26,28 @@ export function withSturdySound(sdp: string): string {
     .join('')
 }
 
-/** Only a number that can be one: the native library ends the process over others. */
+/** Accepts only dynamic payload types (96–127). Other values crash the native library. */
 function payloadTypeOf(section: string, codec: 'opus' | 'VP8'): number | undefined {
   const found = new RegExp(`^a=rtpmap:(9[6-9]|1[01]\\d|12[0-7]) ${codec}/`, 'im').exec(section)
   return found === null ? undefined : Number(found[1])
 }
 
-/** The three sections of what a page offers. @throws Error when it offers anything else */
+/**
+ * Parses the three media sections of a client's offer.
+ * @throws Error if it has any other layout
+ */
 export function sectionsOfOffer(sdp: string): { mid: string; type: number; text: string }[] {
   const sections = sdp.split(/^(?=m=)/m).slice(1)
-  if (sections.length !== 3) throw new Error('an offer has sound and two pictures')
+  if (sections.length !== 3) throw new Error('an offer must have one audio and two video sections')
   return sections.map((text, i) => {
     const type = text.startsWith(i === 0 ? 'm=audio' : 'm=video') ? payloadTypeOf(text, i === 0 ? 'opus' : 'VP8') : undefined
-    if (type === undefined || /^a=mid:(\w+)/m.exec(text)?.[1] !== String(i)) throw new Error('an offer has Opus, VP8 and VP8 as 0, 1 and 2')
+    if (type === undefined || /^a=mid:(\w+)/m.exec(text)?.[1] !== String(i))
+      throw new Error('an offer must have Opus, VP8 and VP8 as mids 0, 1 and 2')
     return { mid: String(i), type, text }
   })
 }
 
-/** Names one more address at which the first candidate is reached. */
+/** Adds a candidate with this address and the first candidate's port. */
 export const withAddress = (sdp: string, address: string | undefined): string =>
   address === undefined
     ? sdp

@@ -1,4 +1,4 @@
-/** What one page sends: three streams, each mended where packets were lost, and handed to whoever takes it. */
+/** The three streams that one client sends. Each requests lost packets again and passes packets to its consumers. */
 import { Audio, Video } from 'node-datachannel'
 import type { Kind } from './orders.ts'
 import type { Peer } from './peer.ts'
@@ -6,32 +6,32 @@ import { arrivalReport, partsOf, rtcp, types } from './rtcp.ts'
 import { extensionOf, isRtcp, payloadOf, readVp8, unwrap } from './rtp.ts'
 import { sectionsOfOffer } from './sdp.ts'
 
-/** Its header in `bytes` is written over for each who takes it; what it came with stands beside. */
+/** Each consumer overwrites the header in `bytes`. The other fields keep the original values. */
 export interface Packet {
   bytes: Buffer
-  /** The sequence number, counted on beyond 16 bits. */
+  /** The sequence number, extended beyond 16 bits. */
   index: number
   time: number
-  /** A stream can be taken up from here. */
+  /** A consumer can start here: any audio packet, or the start of a key frame. */
   isEntry: boolean
   pictureId: number
-  /** Where that stands in `bytes`; 0: nowhere. */
+  /** Offset of the picture id in `bytes`, or 0 if there is none. */
   pictureIdAt: number
 }
 
 export interface Taker {
   take(packet: Packet): void
-  /** The sender's clock (NTP, two words) at an RTP time: with it sound and picture stay together. */
+  /** Receives the sender's NTP time (two words) for an RTP timestamp, which keeps audio and video in sync. */
   takeClock?(seconds: number, fraction: number, time: number): void
 }
 
-/** Packets kept for whoever asks again: some seconds. */
+/** Packets buffered for retransmission: a few seconds' worth. */
 const kept = 512
 const askAgain = { milliseconds: 50, times: 10 }
 const keyFrameMilliseconds = 500
-/** Five times what a page sends; more would be multiplied by everybody in the room. */
+/** Five times a client's normal rate. A flood would be multiplied by the number of participants. */
 const mostPacketsASecond = 600
-/** Nor is the sender's clock passed on more often than so. */
+/** The minimum interval between forwarded sender reports. */
 const clockMilliseconds = 100
 const arrivalsExtension = 'http://www.ietf.org/id/draft-holmer-rmcat-transport-wide-cc-extensions-01'
 
@@ -58,7 +58,7 @@ export class Stream {
     return packet?.index === index ? packet : undefined
   }
 
-  /** However many ask, the page is asked twice a second at most. */
+  /** Requests a key frame. Requests are combined, so the sender gets at most two per second. */
   askKeyFrame(): void {
     this.#keyFrame.isWanted = !this.#isSound
   }
@@ -98,7 +98,7 @@ export class Stream {
     }
   }
 
-  /** Asks for what is missing. */
+  /** Sends the pending key frame request, and NACKs for missing packets. */
   mend(now: number): void {
     if (this.#keyFrame.isWanted && this.#highest >= 0 && now - this.#keyFrame.askedAt >= keyFrameMilliseconds) {
       this.#keyFrame = { isWanted: false, askedAt: now }
@@ -116,7 +116,7 @@ export class Stream {
     if (asked.length > 0) this.#send(rtcp(types.transport, 1, [1, this.#ssrc, ...asked]))
   }
 
-  /** Once a second: how much was lost, and by when the page knows how long the way is. */
+  /** Sends a receiver report with the loss and the timing for round-trip measurement. Called once a second. */
   report(now: number): void {
     if (this.#received === 0) return
     const expected = this.#highest - this.#reported.highest
@@ -134,10 +134,10 @@ export class Up {
   readonly streams: Record<Kind, Stream>
   heardAt = -Infinity
   #send: (packet: Buffer) => void = () => {}
-  /** What came since the page was last told, by the number that runs over all three streams. */
+  /** Arrival times since the last feedback, by transport-wide sequence number. */
   #arrivals = { ssrc: 0, count: 0, first: -1, times: [] as (number | undefined)[] }
 
-  /** @throws Error when the offer is not that of our pages */
+  /** @throws Error if the offer does not have our client's layout */
   constructor(peer: Peer, offer: string) {
     this.peer = peer
     const [sound, large, small] = sectionsOfOffer(offer).map((section, i) => this.#accept(section, i === 0)) as [Stream, Stream, Stream]
@@ -169,14 +169,14 @@ export class Up {
   #note(number: number, ssrc: number, now: number): void {
     const arrivals = this.#arrivals
     const place = (number - arrivals.first) & 0xffff
-    // One that comes after it was called lost stays so; after a long gap counting begins anew.
+    // Ignore a packet that was already reported as lost. After a long gap, restart the count.
     if (arrivals.first >= 0 && place > 0xffff - 1000) return
     if (arrivals.first < 0 || place >= 400) Object.assign(arrivals, { first: number, times: [now] })
     else arrivals.times[place] = now
     arrivals.ssrc = ssrc
   }
 
-  /** Ten times a second. */
+  /** Sends congestion feedback. Called ten times a second. */
   reportArrivals(): void {
     const { ssrc, count, first, times } = this.#arrivals
     if (times.length === 0) return

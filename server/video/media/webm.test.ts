@@ -8,24 +8,24 @@ import { expect, onTestFinished, test } from 'vitest'
 import { framesOf, shapes } from '../../test/lightClient.ts'
 import { bytesOf, type Entry } from './recording.ts'
 
-test('what came late is put in its place, and after a minute without sound or picture everything is still at its time', async () => {
+test('reorders late packets, and keeps timestamps correct after a one-minute gap', async () => {
   const [sound, large] = [framesOf(shapes[0], 1), framesOf(shapes[1], 2)]
   const entries: Entry[] = []
-  // The sender's clock runs over in the third second.
+  // The RTP timestamp wraps around in the third second.
   const clock = (at: number, ticks: number) => at - 2500 + 2 ** 32 / ticks
   for (let at = 0; at <= 70_000; at += 20) {
     if (at % 500 === 0) entries.push({ kind: 'time', at, packet: Buffer.alloc(0) })
     if (at >= 5000 && at < 65_000) continue
     entries.push(...sound(clock(at, 48)).map((packet) => ({ kind: 'sound' as const, at, packet })))
     if (at % 1000 !== 0) continue
-    // Of each frame the second packet is sent again, and of one it never comes.
+    // Each frame's second packet arrives late, and for one frame it never arrives.
     const packets = large(clock(at, 90)).map((packet, i) => ({ kind: 'large' as const, at: at + (i === 1 ? 300 : 0), packet }))
     entries.push(...packets.filter((_, i) => at !== 3000 || i !== 1))
   }
   const folder = await mkdtemp(join(tmpdir(), 'yigongli-tape-'))
   onTestFinished(() => rm(folder, { recursive: true }))
   const [tape, path] = [join(folder, 'tape'), join(folder, 'webm')]
-  // Cut in the middle of the last entry, which the last frame lacks then.
+  // Truncate the last entry, which leaves the last frame incomplete.
   await writeFile(tape, Buffer.concat(entries.toSorted((a, b) => a.at - b.at).map(bytesOf)).subarray(0, -5))
   await once(new Worker(new URL('webm.ts', import.meta.url), { workerData: { tape, path }, execArgv: [] }), 'message')
 

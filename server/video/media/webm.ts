@@ -1,4 +1,4 @@
-/** Makes WebM of a tape, in a thread of its own. Nothing is encoded: packets are put in order, and where no sound came there is silence. */
+/** A worker thread that converts a tape to WebM without re-encoding. It reorders packets and fills audio gaps with silence. */
 import { parentPort, workerData } from 'node:worker_threads'
 import { EncodedAudioPacketSource, EncodedPacket, EncodedVideoPacketSource, FilePathTarget, Output, WebMOutputFormat } from 'mediabunny'
 import { payloadOf, readVp8, unwrap } from './rtp.ts'
@@ -17,21 +17,21 @@ interface Placed {
   payload: Buffer
 }
 
-/** A lost packet that was sent again has come by then. */
+/** How long to wait for a retransmitted packet. */
 const patienceMilliseconds = 1500
-/** 20 ms of it in Opus. */
+/** 20 ms of silence in Opus. */
 const silence = Buffer.from([0xf8, 0xff, 0xfe])
 /** Source: RFC 7845, 5.1: version 1, two channels, nothing to skip, 48 kHz. */
 const opusHead = Buffer.concat([Buffer.from('OpusHead'), Buffer.from([1, 2, 0, 0, 0x80, 0xbb, 0, 0, 0, 0, 0])])
 
-/** Puts the packets of one stream in order, and in time: by the sender's clock, set by the packet that was quickest. */
+/** Reorders one stream's packets and times them by the sender's clock, anchored at the packet with the least delay. */
 class Sorter {
   readonly #ticks: number
   #waiting: (Placed & { cameAt: number })[] = []
   #newest: { index: number; time: number; at: number } | undefined
   #given = -Infinity
 
-  /** @param ticks of the RTP clock in a millisecond */
+  /** @param ticks RTP clock ticks per millisecond */
   constructor(ticks: number) {
     this.#ticks = ticks
   }
@@ -43,7 +43,7 @@ class Sorter {
     const index = unwrap(sequence, newest.index)
     const payload = payloadOf(packet)
     let at = Math.min(cameAt, newest.at + ((time - newest.time) | 0) / this.#ticks)
-    // Its clock stood still, or there was none of it for a while.
+    // The sender's clock stopped or the stream paused, so use the arrival time.
     if (index > newest.index && cameAt - at > 2 * patienceMilliseconds) at = cameAt
     if (index > newest.index) this.#newest = payload.length === 0 ? { ...newest, index } : { index, time, at }
     const place = this.#waiting.findLastIndex((before) => before.index <= index)
@@ -51,7 +51,7 @@ class Sorter {
       this.#waiting.splice(place + 1, 0, { index, at, cameAt, isLast: packet.readUInt8(1) >= 0x80, payload })
   }
 
-  /** What came before that moment. */
+  /** Removes and returns the packets that arrived before this time. */
   give(before: number): Placed[] {
     const given = this.#waiting.splice(0, this.#waiting.findLastIndex(({ cameAt }) => cameAt < before) + 1)
     this.#given = given.at(-1)?.index ?? this.#given
@@ -59,7 +59,7 @@ class Sorter {
   }
 }
 
-/** Milliseconds of an Opus packet. Source: RFC 6716, 3.1. */
+/** Returns an Opus packet's duration in milliseconds. Source: RFC 6716, 3.1. */
 function lengthOf(opus: Buffer): number {
   const [first = 0, second = 0] = opus
   const config = first >> 3
@@ -67,7 +67,7 @@ function lengthOf(opus: Buffer): number {
   return frame * ([1, 2, 2, second & 63][first & 3] ?? 1)
 }
 
-/** Players do not wait at a gap in the sound, so there is none. */
+/** Writes audio and fills gaps with silence, because players would skip them. */
 class Sound {
   readonly source = new EncodedAudioPacketSource('opus')
   at = 0
@@ -89,7 +89,7 @@ class Sound {
   }
 }
 
-/** Joins packets to frames. After one that is missing nothing can be decoded until the next key frame. */
+/** Assembles packets into frames. After a lost packet, it drops frames until the next key frame. */
 class Frames {
   #parts: Buffer[] = []
   #next: number | undefined
@@ -114,7 +114,7 @@ const sizeOf = (frame: Buffer) =>
     ? { codedWidth: frame.readUInt16LE(6) & 0x3fff || 1, codedHeight: frame.readUInt16LE(8) & 0x3fff || 1 }
     : undefined
 
-/** Sound and frames, a second at a time. */
+/** Reads a tape as batches of audio packets and video frames. */
 async function* play(tape: string): AsyncGenerator<{ until: number; sounds: Placed[]; pictures: { at: number; frame: Buffer }[] }> {
   const sorters = { sound: new Sorter(48), large: new Sorter(90) }
   const frames = new Frames()
@@ -155,7 +155,7 @@ async function write(tape: string, path: string): Promise<Written> {
     for (const { at, frame } of pictures) {
       const isKey = sizeOf(frame) !== undefined
       if (shownAt < 0 && !isKey) continue
-      // The first picture stands from the start, or a player would wait for it.
+      // Show the first frame from time 0. Otherwise players wait for it.
       shownAt = shownAt < 0 ? 0 : Math.max(shownAt + 1, Math.round(at))
       await picture.add(new EncodedPacket(frame, isKey ? 'key' : 'delta', shownAt / 1000, 0), { decoderConfig: { codec: 'vp8', ...size } })
     }

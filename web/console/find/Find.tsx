@@ -1,4 +1,7 @@
-/** Ctrl-K: organisations, members, pages and what can be applied for by characters, pinyin or initials; gatherings by words of their title; cases by name and number. */
+/**
+ * The command palette (Ctrl-K). Finds organisations, members, pages and service items by Chinese characters, pinyin or initials, gatherings
+ * by title, and cases by name or number.
+ */
 import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react'
 import { useLocation } from 'wouter'
 import { listCases, numberInParts } from '#contract/core/cases'
@@ -22,14 +25,14 @@ import { usePermission, usePermittedPages } from '../ui/permissions.ts'
 interface Goal {
   key: string
   name: string
-  /** Its name in pinyin and by its initials. */
+  /** The name in pinyin and as initials. */
   spelt?: string
   note: string
   path: string
 }
 
 interface FindProps {
-  /** The selected organisation, whose pages are offered; null for a post that reads none. */
+  /** The selected organisation, whose pages are offered. Null if the post cannot read organisations. */
   organisationId: string | null
   onClose: () => void
 }
@@ -54,9 +57,9 @@ export function Find({ organisationId, onClose }: FindProps) {
     { query: { q: words, limit: 12 } },
     { keep: true, enabled: organisationId !== null && words !== '' },
   )
-  // What is listed may still be the answer to the letters before.
+  // The results may still belong to the previous query.
   const isLateHere = organisationId !== null && words !== '' && (found.isPending || found.isPlaceholderData)
-  // Not for a single letter: whose list is read is on record.
+  // Do not search for a single character, because each read of the list is audited.
   const enabled = organisationId !== null && words.length > 1
   const inside = { params: { organisationId: organisationId ?? '' }, query: { q: words.slice(0, 40), limit: 6 } }
   const people = useOperation(listMembers, inside, { keep: true, enabled: enabled && may('read:member') }).data?.items ?? []
@@ -108,12 +111,12 @@ export function Find({ organisationId, onClose }: FindProps) {
     )
     .flatMap((kind) => {
       const { code: key, area, agencies, begins } = kind
-      // It was found among the pages.
+      // This procedure has its own page, which is already in the page results.
       if (key in kindPages) return []
       const name = localize(kind.words)
       const inArea = { key, name, note: t((areaOf(workPages[area]) ?? areas.services).title), path: workPath(area, key) }
       if (!handles) return area !== 'services' && isWorkOf(true, kind) && pagesOf().includes(workPages[area]) ? [inArea] : []
-      // What an agency writes down itself stands in its work area; what people ask for is applied for at the counter.
+      // An agency's own procedures open in their work area. Residents' applications open at the counter.
       if (agencies && begins !== null) return [inArea]
       return isServed(kind) ? [{ key, name, note: t('console.cases.open'), path: `/cases?new=${key}` }] : []
     })
@@ -135,7 +138,7 @@ export function Find({ organisationId, onClose }: FindProps) {
     (handles && words !== '' && goals.length === catalogued.length && (inCatalogue.isPending || inCatalogue.isPlaceholderData))
   const chosen = Math.min(at, goals.length - 1)
 
-  // Enter right after the last letter means the first of what is found for the whole word.
+  // If Enter was pressed while loading, open the first result of the complete query.
   useEffect(() => {
     if (entered && !isLate) open(goals[0])
   })
@@ -143,11 +146,11 @@ export function Find({ organisationId, onClose }: FindProps) {
   function open(goal: Goal | undefined) {
     setEntered(false)
     if (goal === undefined) return
-    // The screen is a face of its own.
+    // The big screen is a separate app, so it needs a full page load.
     if (goal.key === 'screen') location.assign(goal.path)
     else go(goal.path)
     dialog.current?.close()
-    // Whoever came by keyboard goes on there.
+    // Move the focus to the page, so that keyboard users can continue there.
     document.querySelector<HTMLElement>('#main')?.focus()
   }
 

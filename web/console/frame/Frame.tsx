@@ -1,4 +1,4 @@
-/** The office face: the rail of work areas, the organisation one looks at on top, and the page. */
+/** The console's layout: the navigation rail, the header with the selected organisation, and the page. */
 import { lazy, Suspense, useEffect, useState } from 'react'
 import { Redirect, Route, Router, Switch, useLocation, useSearch } from 'wouter'
 import { useT } from '../../shared/i18n.ts'
@@ -18,7 +18,7 @@ import { Selected } from './Selected.tsx'
 const Calls = lazy(async () => ({ default: (await import('../core/rooms/Calls.tsx')).Calls }))
 const RoomPage = lazy(async () => ({ default: (await import('../core/rooms/RoomPage.tsx')).RoomPage }))
 
-/** Is there room for the tree beside the page? As in narrow.css. */
+/** Checks whether the tree fits next to the page. The breakpoint matches narrow.css. */
 const isWide = () => matchMedia('(min-width: 720px)').matches
 
 export function Frame() {
@@ -39,7 +39,7 @@ function Inside() {
   const [path] = useLocation()
   const [finding, setFinding] = useState(false)
   const [tree, setTree] = useState({ open: false, path })
-  // Where there is room for one thing only, the tree goes when something was chosen in it.
+  // On a narrow screen the tree closes after a selection.
   const treeOpen = tree.open && (isWide() || tree.path === path)
   useNews(1, lookMilliseconds)
   useEffect(() => {
@@ -90,7 +90,7 @@ function Inside() {
   )
 }
 
-/** The organisation one looks at: it stays while one goes from area to area, until another is chosen or one acts in another post. */
+/** Returns the id of the selected organisation. It persists across work areas until the user selects another or switches post. */
 function useScope(path: string, post: { id: string; organisationId: string } | null): string {
   const chosen = /^\/o\/([\w-]+)/.exec(path)?.[1]
   const [last, setLast] = useState({ id: chosen, of: post?.id })
@@ -98,7 +98,7 @@ function useScope(path: string, post: { id: string; organisationId: string } | n
   return chosen ?? (last.of === post?.id ? last.id : undefined) ?? post?.organisationId ?? ''
 }
 
-/** What a notification says of floating members is opened at the organisation of the post. */
+/** Redirects a notification link about floating members to the organisation of the current post. */
 function ToFloating({ organisationId, rest }: { organisationId: string; rest: string | undefined }) {
   const search = useSearch()
   return <Redirect to={`${pathTo(organisationId, 'floating')}${rest ? `/${rest}` : ''}${search === '' ? '' : `?${search}`}`} replace />

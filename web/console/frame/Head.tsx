@@ -12,7 +12,7 @@ import { usePermission } from '../ui/permissions.ts'
 
 interface HeadProps {
   onFind: () => void
-  /** The organisation one looks at, and its tree; absent when the post reads none. */
+  /** The selected organisation and the state of the tree. Undefined if the post cannot read organisations. */
   scope: { id: string; open: boolean; onOpen: () => void } | undefined
 }
 
@@ -96,7 +96,7 @@ export function Head({ onFind, scope }: HeadProps) {
   )
 }
 
-/** The organisation everything on the page is about; pressed, it shows the tree to choose another. Nobody chooses where there is only one. */
+/** Shows the selected organisation as a button that opens the tree, or as plain text if there is nothing else to select. */
 function Scope({ id, open, onOpen }: NonNullable<HeadProps['scope']>) {
   const t = useT()
   const { post } = useSession()
@@ -110,7 +110,7 @@ function Scope({ id, open, onOpen }: NonNullable<HeadProps['scope']>) {
   )
 }
 
-/** In which post one acts. Rights never add up, so the post always stands in sight. */
+/** Shows and switches the current post. It is always visible, because permissions of different posts are never combined. */
 function PostChoice() {
   const t = useT()
   const localize = useLocalize()

@@ -1,4 +1,4 @@
-/** Ant Design in our colours, light and dark, in the reader's language, under the page's content security policy. */
+/** Configures Ant Design: light and dark colours, the user's language, and the CSP nonce. */
 import { ConfigProvider, theme as antd, type ThemeConfig } from 'antd'
 import enUS from 'antd/locale/en_US'
 import zhCN from 'antd/locale/zh_CN'
@@ -9,7 +9,7 @@ import { dark, darkElder, light, lightElder } from '../../shared/tokens.ts'
 
 const nonce = document.querySelector<HTMLMetaElement>('meta[name="csp-nonce"]')?.content ?? ''
 
-/** Edges of fields stand out 3 : 1 against what is around them. The style sheet has the same as `--edge`. */
+/** Input borders need a 3:1 contrast with their background. The stylesheet has the same colours as `--edge`. */
 const edges: Record<Theme, string> = { light: '#8a9591', dark: '#66766f' }
 
 function themeOf(name: Theme, elder: boolean): ThemeConfig {
@@ -17,7 +17,7 @@ function themeOf(name: Theme, elder: boolean): ThemeConfig {
   return {
     algorithm: name === 'dark' ? antd.darkAlgorithm : antd.defaultAlgorithm,
     token: {
-      // Cut short by a style they would open where nobody sees them.
+      // Turn animation off here. If only CSS shortened it, popups would open off screen.
       motion: !window.matchMedia('(prefers-reduced-motion: reduce)').matches,
       colorPrimary: colours.accent,
       colorPrimaryHover: colours.accent,
@@ -46,7 +46,7 @@ function themeOf(name: Theme, elder: boolean): ThemeConfig {
       colorBorderSecondary: colours.line,
       colorSplit: colours.line,
       controlItemBgActive: colours.accentSoft,
-      // What a button that works on it says is still read.
+      // Keep the label of a loading button readable.
       opacityLoading: 1,
       borderRadius: 6,
       borderRadiusLG: 8,

@@ -1,4 +1,4 @@
-/** The pages that belong to no organisation: what waits for me, the work of an office, posts and audit, my account. Each is read when it is opened. */
+/** Lazily loaded pages that do not depend on the selected organisation: tasks, an office's work, posts, audit and the user's account. */
 import { type ComponentType, Suspense } from 'react'
 import { useT } from '../../shared/i18n.ts'
 import { useSession } from '../../shared/session.tsx'

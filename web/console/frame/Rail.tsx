@@ -1,10 +1,10 @@
-/** The rail: the work areas this post has, on every page in the same place. */
+/** The navigation rail: the work areas that the current post can use. */
 import { Link, useLocation } from 'wouter'
 import { useT } from '../../shared/i18n.ts'
 import { areaOf, listAreas, pageAt, pathOf } from '../ui/navigation.ts'
 import { usePermittedPages } from '../ui/permissions.ts'
 
-/** @param scope id of the organisation one looks at: it stays when one goes to another area */
+/** @param scope id of the selected organisation, which the links preserve */
 export function Rail({ scope }: { scope: string }) {
   const t = useT()
   const pagesOf = usePermittedPages()
@@ -22,7 +22,7 @@ export function Rail({ scope }: { scope: string }) {
             <span>{t(area.title)}</span>
           </>
         )
-        // The screen is a face of its own.
+        // The big screen is a separate app, so it needs a full page load.
         return first === 'screen' ? (
           <a key={area.title.en} href={pathOf(first, scope)}>
             {inside}

@@ -1,4 +1,4 @@
-/** The selected organisation: its trail and name, and the pages it has. */
+/** Layout for the pages of the selected organisation: breadcrumbs, name and tabs. */
 import { Suspense } from 'react'
 import { Link, Route, Switch, useLocation } from 'wouter'
 import { getOrganisation } from '#contract/directory/organisations'
@@ -73,7 +73,7 @@ export function Selected({ organisationId }: { organisationId: string }) {
 function Trail({ trail }: { trail: { id: string; name: string }[] }) {
   const t = useT()
   const { post } = useSession()
-  // Whoever stands above one's own organisation is named, and cannot be looked at.
+  // Organisations above the post's own are out of scope, so they are not links.
   const own = trail.findIndex(({ id }) => id === post?.organisationId)
   if (trail.length === 0) return null
   return (

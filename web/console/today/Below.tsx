@@ -1,4 +1,4 @@
-/** Which organisations below need help: what has waited longest first, with the reason and what one can do. */
+/** Subordinate organisations that need help, longest waiting first, with the reason and a suggested action. */
 import { Link } from 'wouter'
 import { listToHelp } from '#contract/party-life/duties'
 import { useLocalize, useT } from '../../shared/i18n.ts'

@@ -1,4 +1,6 @@
-/** The figures of the systems that this place has to do with. Each opens what it counted; of those that are 0 only 在办 is said. */
+/**
+ * Case counts for each system that this organisation uses. Each count links to its list. Zero counts are hidden, except open cases (在办).
+ */
 import { Link } from 'wouter'
 import { caseMeasures, reportMeasures } from '#contract/portal/measures'
 import { countCases } from '#contract/portal/overview'
@@ -34,7 +36,7 @@ interface LineProps {
   name: string
   measures: Record<string, { words: Words; means: Words }>
   figures: Record<string, number | null>
-  /** The beginning of the address at which they are listed, if the reader may. */
+  /** URL prefix of the list, or undefined if the user may not open it. */
   list: string | undefined
 }
 

@@ -1,4 +1,4 @@
-/** What is planned in the next seven days, here and below. */
+/** Gatherings in the next seven days, in this organisation and its subtree. */
 import { Link } from 'wouter'
 import { gatheringStates, listGatherings } from '#contract/party-life/meetings'
 import { addDays } from '#rules'

@@ -1,4 +1,4 @@
-/** What the own branch still lacks, most urgent first, each with the shortest way to it. */
+/** Open duties of the user's branch, most urgent first, each with the easiest action that fulfils it. */
 import { dutyName } from '../../shared/party-life/duties/ruleName.ts'
 import { Link } from 'wouter'
 import { listDuties } from '#contract/party-life/duties'
@@ -13,7 +13,7 @@ import { useToday } from '../ui/field/today.ts'
 import { QueryBoundary } from '../ui/QueryBoundary.tsx'
 import { pathTo, pathToGathering, workPath } from '../ui/address.ts'
 
-/** As on the phone: what was missed longer ago is history and stands with the duties. */
+/** The same date range as in the mobile app. Older missed duties appear only on the duties page. */
 const aheadDays = 60
 const backDays = 62
 const mostShown = 6

@@ -1,4 +1,6 @@
-/** 今天: what waits for me with its one button, what is due in the own branch, the figures of its systems, where help is needed below, the next days. */
+/**
+ * Today (今天), the home page: the user's tasks, the branch's duties, case counts, organisations that need help, and upcoming gatherings.
+ */
 import { listNotifications } from '#contract/portal/notifications'
 import { showDay } from '../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../shared/i18n.ts'
@@ -25,7 +27,7 @@ export function TodayPage() {
   const today = useToday()
   const { me, post } = useSession()
   const reads = post !== null && may('read:organisation')
-  // Who has one post cannot change it.
+  // Suggest switching post only if the user has more than one.
   const note = may('run:system') ? 'console.today.machine' : post ? me.posts.length > 1 && 'console.noDomain' : 'console.noPost'
   return (
     <div className="page today reading">
@@ -45,12 +47,12 @@ export function TodayPage() {
   )
 }
 
-/** @param quiet nothing is said when nothing waits, since the page goes on */
+/** @param quiet hides the section when there are no tasks, for pages that have other content */
 function Turns({ quiet }: { quiet: boolean }) {
   const t = useT()
   const { post, choosePost } = useSession()
   const request = useOperation(listNotifications, whatWaits)
-  // Votes are cast on one's own phone: nobody else is to see them, nor that somebody votes on paper.
+  // Hide voting tasks. Members vote on their own phones, so that others see neither the vote nor that a member votes on paper.
   const turns = useTurns().filter(({ votes }) => !votes)
   if (quiet && request.data !== undefined && turns.length === 0) return null
   return (

@@ -7,13 +7,13 @@ interface LinksProps {
   links: readonly { key: string; href: string; name: string; current: boolean }[]
 }
 
-/** The screen is a face of its own, and not drawn inside this one. */
+/** Navigates with a full page load, because the big screen is a separate app. */
 function leave(event: MouseEvent) {
   event.preventDefault()
   window.location.assign(event.currentTarget.getAttribute('href') ?? '/')
 }
 
-/** Pages side by side as links; arrow keys go from one to the next as in a row of tabs. */
+/** Renders a row of page links. Arrow keys move between them, as with tabs. */
 export function Links({ className, label, links }: LinksProps) {
   const row = useRef<HTMLElement>(null)
   return (

@@ -1,9 +1,9 @@
-/** An address that leads nowhere. */
+/** The page for an unknown URL. */
 import { Link } from 'wouter'
 import { useT } from '../../shared/i18n.ts'
 import { Empty } from '../../shared/states.tsx'
 
-/** @param home where the way out leads */
+/** @param home target of the link back */
 export function Missing({ home }: { home: string }) {
   const t = useT()
   return (

@@ -2,7 +2,10 @@ import { type PlaceLinkProps, PlaceLinkTo } from '../../shared/PlaceLink.tsx'
 import { useSession } from '../../shared/session.tsx'
 import { consolePath } from './navigation.ts'
 
-/** What somebody does for themselves opens the phone's page, which a computer shows too. */
+/**
+ * Links to the console's page for an app URL. Personal pages have no console version and open in the mobile app, which also works on a
+ * computer.
+ */
 export function PlaceLink(link: PlaceLinkProps) {
   const { post } = useSession()
   return <PlaceLinkTo {...link} path={consolePath(link.href, post?.organisationId ?? '')} />

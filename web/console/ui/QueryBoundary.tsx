@@ -1,4 +1,4 @@
-/** An answer of the platform in its states: waiting, not reached, refused, there — and there but old because it was not reached again. */
+/** Renders the state of a query: loading, error, data, or stale data with a notice after a failed refresh. */
 import type { ReactNode } from 'react'
 import type { Problem } from '../../shared/client.ts'
 import { useT } from '../../shared/i18n.ts'

@@ -4,7 +4,7 @@ import { areaOf, pageAt, pageTitle, pathOf } from './navigation.ts'
 import { Links } from './Links.tsx'
 import { usePermittedPages } from './permissions.ts'
 
-/** The pages of the work area one is in. One page alone needs none. */
+/** Renders tabs for the pages of the current work area, unless it has only one. */
 export function Tabs({ organisationId = '' }: { organisationId?: string }) {
   const t = useT()
   const pagesOf = usePermittedPages()

@@ -1,22 +1,26 @@
-/** Where one is: the selected organisation and the filters stand in the address, so that a link, a reload and “back” show the same. */
+/**
+ * Console paths and URL state. The selected organisation and the filters are in the URL, so links, reloads and the back button restore the
+ * view.
+ */
 import { useEffect } from 'react'
 import { useLocation, useSearch } from 'wouter'
 import { kindPages, workPages } from './casePages.ts'
 import { type PageId, pathOf } from './navigation.ts'
 
-/** The address of a page of an organisation. */
+/** Returns the path of an organisation's page. */
 export const pathTo = (organisationId: string, page: PageId = 'organisation'): string => pathOf(page, organisationId)
 
-/** The address of one gathering, seen from the selected organisation. */
+/** Returns the path of a gathering under the selected organisation. */
 export const pathToGathering = (selectedId: string, gathering: { organisationId: string; id: string }) =>
   `/o/${selectedId}/gatherings/${gathering.organisationId}/${gathering.id}`
 
 export interface Address {
   get(name: string): string | undefined
-  /** Changes filters; `undefined` and empty take one away. */
+  /** Updates query parameters. `undefined` or an empty string removes one. */
   set(changes: Record<string, string | undefined>): void
 }
 
+/** Reads and updates the URL's query parameters. An update replaces the current history entry. */
 export function useAddress(): Address {
   const search = useSearch()
   const [path, go] = useLocation()
@@ -37,15 +41,15 @@ export function useAddress(): Address {
 
 const left = new Map<string, string>()
 
-/** A list keeps its filters for whoever comes back to it from a record. */
+/** Remembers a list's filters, so that `backTo` can restore them. */
 export function useKeptFilters(path: string): void {
   const search = useSearch()
   useEffect(() => void left.set(path, search), [path, search])
 }
 
-/** The address of a list as it was left. */
+/** Returns a list's path with its last filters. */
 export const backTo = (path: string): string => (left.get(path) ? `${path}?${left.get(path)}` : path)
 
-/** The list of one kind of case. */
+/** Returns the path of the case list for one procedure. */
 export const workPath = (area: string, code: string): string =>
   `${pathOf(kindPages[code] ?? workPages[area as keyof typeof workPages] ?? 'cases', '')}?kind=${code}`

@@ -3,10 +3,13 @@ import { useSession } from '../../shared/session.tsx'
 import type { Area } from './areas.ts'
 import { type PageId, pagesFor } from './navigation.ts'
 
-/** The intranet holds a copy of the tree and the roster: nobody changes them there. */
+/** Permissions that do not apply on the intranet, which has a read-only copy of the organisation tree and the roster. */
 const outsideOnly: readonly Permission[] = ['write:member', 'change:organisation', 'correct:organisation', 'approve:organisation']
 
-/** May the post one acts in do this, there? A committee does some things for itself only. The server decides; this only spares showing what would be refused. */
+/**
+ * Returns a permission check for the current post. Pass `organisationId` for permissions that a committee has only for itself. This only
+ * hides controls: the server enforces access.
+ */
 export function usePermission(): (permission: Permission, organisationId?: string) => boolean {
   const { me, post } = useSession()
   return (permission, organisationId) =>
@@ -16,14 +19,17 @@ export function usePermission(): (permission: Permission, organisationId?: strin
     !(me.zone === 'intranet' && outsideOnly.includes(permission))
 }
 
-/** The pages of the post one acts in, of one area or of all. */
+/** Returns a function that lists the current post's pages, in one work area or in all. */
 export function usePermittedPages(): (area?: Area) => PageId[] {
   const may = usePermission()
   const { post } = useSession()
   return (area) => pagesFor((permission) => may(permission, post?.organisationId), post?.organisationKind, area)
 }
 
-/** May they begin a case of this kind for this organisation? Asked with its `begins`; null: only people do. */
+/**
+ * Returns a check of whether the user can open a case for an organisation. Pass the procedure's `begins` permission; null means that only
+ * individuals can open it.
+ */
 export function useMayBegin(): (needs: string | null, organisationId: string) => boolean {
   const may = usePermission()
   return (needs, organisationId) => needs !== null && may(needs as Permission, organisationId)

@@ -1,4 +1,4 @@
-/** Undo rather than “are you sure”: what was just taken away can be brought back for a while, by the button or Ctrl-Z. */
+/** Toasts with undo, used instead of confirmation prompts. While a toast is visible, its button or Ctrl-Z undoes the action. */
 import { createContext, type ReactNode, useCallback, useContext, useEffect, useMemo, useRef, useState } from 'react'
 import { useT } from '../../shared/i18n.ts'
 
@@ -6,13 +6,13 @@ const shownMilliseconds = 8000
 
 interface Said {
   text: string
-  /** Brings it back; absent when there is nothing to bring back. */
+  /** Undefined if the action cannot be undone. */
   undo?: (() => void) | undefined
 }
 
 const Saying = createContext<(text: string, undo?: () => void) => void>(() => {})
 
-/** Says in a line at the foot what was done, with a way back when there is one. */
+/** Returns a function that shows a toast, with an optional undo action. */
 export const useUndo = () => useContext(Saying)
 
 export function Undoing({ children }: { children: ReactNode }) {

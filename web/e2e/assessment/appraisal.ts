@@ -1,4 +1,7 @@
-/** 述职评议: the office calls the secretaries, one writes on the phone, those who listen vote in secret, and each is told their own. */
+/**
+ * Test steps for the appraisal of secretaries (述职评议). The office plans the meeting, a secretary writes a report on the phone, the
+ * audience votes in secret, and each secretary receives their own result.
+ */
 import { expect } from 'vitest'
 import { getAppraisal, putAppraisal, putComment } from '#contract/appraisal/appraisals'
 import { voteOnSecretaries } from '../../../server/test/appraisal.ts'
@@ -9,7 +12,7 @@ import type { Stage } from '../life/stage.ts'
 interface Cast {
   office: Person
   secretary: Person
-  /** Five at least, none of them a secretary. */
+  /** At least five voters, none of them a secretary. */
   voters: Person[]
 }
 

@@ -1,4 +1,7 @@
-/** 专家组和日程: experts are invited, one declares kin on the phone, six panels are drawn, sixteen sessions are put into one day; then the desk on that day. */
+/**
+ * Test steps for panels and scheduling (专家组和日程). The office invites experts, one expert declares a relative on the phone, and the
+ * office draws six panels and schedules sixteen sessions on one day. Also covers the monitoring desk on that day.
+ */
 import { randomUUID } from 'node:crypto'
 import { expect } from 'vitest'
 import { answerAsExpert, getDesk, getSchedulePaper, putSchedule } from '#contract/appraisal/panels'
@@ -9,10 +12,13 @@ import { Person } from '../../../server/test/person.ts'
 import { checkBothThemes, saveScreenshot, checkPage } from '../testSite.ts'
 import type { Stage } from '../life/stage.ts'
 
-/** Thirty sit, and the others can stand in. */
+/** Thirty experts sit on panels. The rest are substitutes. */
 const invited = 33
 
-/** Who holds this post today, newly signed in. @param id of their account, or of the place */
+/**
+ * Opens a new session for the current holder of a role.
+ * @param id the ID of the account, or of the node where the post is held
+ */
 export const holderOf = (stage: Stage, role: Role, id: string): Promise<Person> =>
   stage.inside(async (ctx) => {
     const held = await ctx.get(sql<{ accountId: string; postId: string; memberId: string | null }>`
@@ -23,7 +29,7 @@ export const holderOf = (stage: Stage, role: Role, id: string): Promise<Person> 
     return new Person(stage.app.http, { ...held, token, deviceId })
   })
 
-/** Members of the units who have an account, no office, and a name that nobody else there has. */
+/** Lists members of the units who have an account, hold no office and have a unique name there. */
 async function candidates(stage: Stage, organisationId: string) {
   const { path } = await stage.nodeOf(organisationId)
   return stage.inside((ctx) =>
@@ -35,7 +41,10 @@ async function candidates(stage: Stage, organisationId: string) {
   )
 }
 
-/** From a published scheme to an announced schedule. @returns the day, and each unit with its session, seats and time */
+/**
+ * Draws the panels for a published scheme and announces the schedule.
+ * @returns the day, and each unit with its session, seats and time
+ */
 export async function drawAndSchedule(stage: Stage, office: Person, params: OfAssessment, day = nextWorkingDay(stage.today())) {
   const [first = expect.unreachable('nobody can be invited'), ...others] = await candidates(stage, params.organisationId)
   const desk = await stage.open(office, '/console', { size: 'console' })
@@ -117,7 +126,10 @@ export async function drawAndSchedule(stage: Stage, office: Person, params: OfAs
   return { day, units }
 }
 
-/** On the day, while somebody is late (at nine the chairs and units of 08:30 are, unless they have come): one press calls them. */
+/**
+ * Calls a late participant from the desk with one click. Run it on the day of the sessions while a participant is late. At 09:00, the
+ * chairs and units of the 08:30 sessions are late unless they have joined.
+ */
 export async function watchDesk(stage: Stage, office: Person, params: OfAssessment): Promise<void> {
   const desk = await stage.open(office, '/console', { size: 'console' })
   await desk.getByRole('link', { name: /打开专家席/ }).click()

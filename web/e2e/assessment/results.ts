@@ -1,4 +1,7 @@
-/** Results: the office tells them, a secretary reads on the phone and appeals, somebody else decides, something is put right, and the year is closed. */
+/**
+ * Test steps for results. The office sends them, a secretary reads them on the phone and appeals, another officer decides, the unit
+ * rectifies one item, and the office closes the year.
+ */
 import { readFile } from 'node:fs/promises'
 import type { Page } from 'playwright-core'
 import { expect } from 'vitest'
@@ -20,9 +23,9 @@ interface Of {
 
 interface Cast {
   office: Person
-  /** Another who runs assessments there, and has had no hand in this one. */
+  /** A second assessment officer of the organisation, who has not worked on this assessment. */
   reviewer: Person
-  /** Heads a unit that the panel marked below the best band in two indicators at least. */
+  /** The head of a unit that the panel marked below the top band on at least two indicators. */
   secretary: Person
   unitId: string
 }
@@ -32,7 +35,7 @@ const sure = async (desk: Page, name: string | RegExp) => {
   await desk.getByRole('group', { name }).getByRole('button', { name }).click()
 }
 
-/** From settled scores until every unit is told, one of them twice. */
+/** Sends the settled scores to every unit. One unit appeals and receives a corrected result. */
 export async function tellResults(stage: Stage, { office, reviewer, secretary, unitId }: Cast, params: Of): Promise<void> {
   const { items } = await secretary.call(listAssessed, { params: { organisationId: unitId } })
   const at = { organisationId: unitId, sessionId: items.find(({ id }) => id === params.assessmentId)?.sessionId ?? '' }
@@ -87,7 +90,10 @@ export async function tellResults(stage: Stage, { office, reviewer, secretary, u
   await Promise.all([desk, phone, review].map((page) => page.context().close()))
 }
 
-/** The other units have no objection; the office closes and takes the archive, which verifies; every version is counted again. */
+/**
+ * Accepts the remaining results, closes the assessment and verifies the downloaded archive. Then recalculates every result version and
+ * compares it with the one sent.
+ */
 export async function closeYear(stage: Stage, office: Person, params: Of, headOf: (unitId: string) => Person | Promise<Person>) {
   const { items } = await office.call(listResults, { params })
   for (const { sessionId } of items.filter(({ state }) => state === 'TOLD')) {

@@ -1,4 +1,7 @@
-/** The scheme: drafted from last year's, changed, simulated, commented on by a secretary on the phone, answered, published. */
+/**
+ * Test steps for the scheme. The office drafts it from last year's, edits it and simulates it. A secretary comments on the phone. The
+ * office replies and publishes.
+ */
 import { expect } from 'vitest'
 import { getScheme } from '#contract/appraisal/schemes'
 import type { Person } from '../../../server/test/person.ts'
@@ -7,13 +10,13 @@ import { checkBothThemes } from '../testSite.ts'
 import type { Stage } from '../life/stage.ts'
 
 interface Cast {
-  /** Administrator of the organisation that assesses, which has last year's assessment and none of this year. */
+  /** The administrator of the assessing organisation, which must have an assessment for last year and none for this year. */
   office: Person
-  /** Who answers for a unit. */
+  /** Returns the secretary responsible for a unit. */
   secretaryOf: (unitId: string) => Person | Promise<Person>
 }
 
-/** @returns the assessment, published */
+/** @returns the IDs of the published assessment */
 export async function makeScheme(stage: Stage, { office, secretaryOf }: Cast, organisationId: string): Promise<Of> {
   const desk = await stage.open(office, '/console/scheme', { size: 'console' })
   const press = (name: string) => desk.getByRole('button', { name, exact: true }).click()

@@ -1,4 +1,4 @@
-/** A session really held: video, agenda, evidence, an interruption, marks given without a line, and the calibration. */
+/** Test steps for a live session: video, agenda, evidence, an interruption, offline marking and calibration. */
 import type { Page } from 'playwright-core'
 import { expect } from 'vitest'
 import { getOwnSession, getSeatedSession } from '#contract/appraisal/sessions'
@@ -8,7 +8,7 @@ import { checkBothThemes } from '../testSite.ts'
 import type { Stage } from '../life/stage.ts'
 
 interface Cast {
-  /** Of the session, the chair first; three at least. The last one's marks stand out. */
+  /** The session's experts: at least three, the chair first. The last expert gives an outlier mark. */
   experts: readonly Person[]
   secretary: Person
   office: Person
@@ -24,8 +24,8 @@ const sees = (page: Page) =>
     .toBeGreaterThan(0)
 
 /**
- * From WAITING to SETTLED. The browser needs cameras, and it must be the day of the session and the next one of its chair.
- * @param meanwhile done while everybody is in the video
+ * Takes a session from WAITING to SETTLED. The browser needs fake cameras. The session must be today and must be the chair's next one.
+ * @param meanwhile runs while all participants are in the video room
  */
 export async function holdLive(
   stage: Stage,

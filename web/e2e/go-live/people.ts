@@ -1,4 +1,4 @@
-/** The county's people, each on a device of their own. */
+/** The county's test users, each on their own device. */
 import type { Browser, Page } from 'playwright-core'
 import { expect } from 'vitest'
 import { waitForBusyButtons } from '../testSite.ts'

@@ -1,4 +1,7 @@
-/** 发展党员: an applicant of 隔界村 becomes a full member in 27 months. Application, talk, agenda and approval are done by hand, the steps between by HTTP. */
+/**
+ * Test steps for admission (发展党员): an applicant of 隔界村 becomes a full member in 27 months. The application, talk, agenda and
+ * approval use the UI. The other steps use the API.
+ */
 import type { Page } from 'playwright-core'
 import { expect } from 'vitest'
 import { getAdmissionFile, listAdmissions } from '#contract/membership/admission'
@@ -17,7 +20,7 @@ import type { Stage } from './stage.ts'
 const name = '刀金凤'
 export const phone = '19800000027'
 
-/** Sessions do not last for months, so everybody signs in again. */
+/** Signs all officers in again, because sessions expire as the months pass. */
 const people = async (stage: Stage): Promise<Admitting> => ({
   app: stage.app,
   branch: stage.village,
@@ -27,7 +30,10 @@ const people = async (stage: Stage): Promise<Admitting> => ({
   admin: await stage.named('周丽萍', 'COMMITTEE_ADMIN'),
 })
 
-/** @param look is shown each page that is worth a picture @returns who they are now: `stage.named(name, 'MEMBER')` signs them in */
+/**
+ * @param look called with each page that deserves a screenshot
+ * @returns the new member, who can be signed in with `stage.named(name, 'MEMBER')`
+ */
 export async function becomeMember(stage: Stage, look: (page: Page, what: string) => Promise<unknown> = async () => {}) {
   const began = stage.today()
   let at = await people(stage)

@@ -1,4 +1,7 @@
-/** 党费: a branch begins its book and sets the year, its clerk ticks who has paid, and a member reads the sum, pays ahead and holds the receipt. */
+/**
+ * Test steps for dues (党费). A branch opens its ledger and assesses the year, and its clerk records payments. A member checks the amount,
+ * pays in advance and downloads the receipt.
+ */
 import { readFile } from 'node:fs/promises'
 import type { Page } from 'playwright-core'
 import { expect } from 'vitest'
@@ -9,9 +12,9 @@ import type { Person } from '../../../server/test/person.ts'
 import type { Stage } from './stage.ts'
 
 interface Cast {
-  /** An officer of the village, whose dues nobody keeps yet. */
+  /** An officer of the village, which must not have a dues ledger yet. */
   clerk: Person
-  /** Of the township. */
+  /** The township's administrator. */
   admin: Person
   /** A member of the village, admitted no more than six months ago if on probation. */
   member: Person
@@ -19,7 +22,7 @@ interface Cast {
 
 const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).first().click()
 
-/** @returns the month until which the member has paid: the next */
+/** @returns the last month that the member has paid for, which is next month */
 export async function payDues(stage: Stage, { clerk, admin, member }: Cast): Promise<string> {
   const own = async () => (await member.call(getMyDues)).account ?? expect.unreachable('no member')
   const { name } = await own()

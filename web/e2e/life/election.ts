@@ -1,4 +1,4 @@
-/** The chapter in which a member is elected secretary of their branch, and then acts as one. */
+/** Test steps in which a member is elected branch secretary and then uses the new post. */
 import { readFile } from 'node:fs/promises'
 import type { Page } from 'playwright-core'
 import { expect } from 'vitest'
@@ -12,12 +12,12 @@ import type { Stage } from './stage.ts'
 
 interface Cast {
   branch: Node
-  /** Its secretary or recorder, and an administrator of the committee above it. */
+  /** The branch's secretary or recorder. `superior` is an administrator of the parent committee. */
   clerk: Person
   superior: Person
   /** A full member of the branch, who can sign in or has a telephone on record. */
   memberId: string
-  /** As they tell it to the superior. */
+  /** The phone number that the member gives to the superior. */
   phone: string
 }
 
@@ -26,13 +26,16 @@ const follow = (page: Page, name: string) => page.getByRole('link', { name, exac
 const choose = (page: Page, among: string, name: string) =>
   page.getByRole('group', { name: among }).getByRole('button', { name, exact: true }).click()
 
-/** From its top: what has scrolled under the bar is in nobody's way. */
+/** Scrolls to the top before the check, so that content under the sticky bar is not reported as obscured. */
 async function lookAt(page: Page, name: string): Promise<void> {
   await page.evaluate(() => scrollTo(0, 0))
   await checkPage(page, name)
 }
 
-/** The superior finds it on 今天. @returns the page, with the form of this step open */
+/**
+ * Opens the election task from the superior's 今天 page.
+ * @returns the page, with this step's form open
+ */
 async function atDesk(stage: Stage, superior: Person, stands: string, step: string): Promise<Page> {
   const desk = await stage.open(superior, '/console', { size: 'console' })
   await desk
@@ -45,7 +48,10 @@ async function atDesk(stage: Stage, superior: Person, stands: string, step: stri
   return desk
 }
 
-/** Everybody comes; the first three on the ballot win, and this member is one of them. @returns the new secretary, in that post */
+/**
+ * Runs an election with full attendance. The first three candidates win, including this member.
+ * @returns the new secretary, signed in with that post
+ */
 export async function electionChapter(stage: Stage, { branch, clerk, superior, memberId, phone: told }: Cast): Promise<Person> {
   const params = { organisationId: branch.id }
   await letTermRunOut(branch, superior)

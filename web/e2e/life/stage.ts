@@ -1,4 +1,4 @@
-/** The stage of a story that lasts years: people who sign in anew each time, a clock that is moved on, tasks whose taps and keys are counted, papers that are kept. */
+/** Fixture for scenarios that span years. It signs users in, advances the clock, counts taps and keystrokes per task, and saves PDFs. */
 import { randomUUID } from 'node:crypto'
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -16,17 +16,17 @@ import { type TestSite, type Look, createTestSite } from '../testSite.ts'
 
 const papers = fileURLToPath(new URL('../../../test-results/papers', import.meta.url))
 
-/** What a task cost. A character that is typed is a key. */
+/** The input effort of a task. A typed character counts as one key. */
 interface Cost {
   taps: number
   keys: number
-  /** Of the machine, which neither reads nor thinks. */
+  /** The script's run time, without a person's reading or thinking time. */
   seconds: number
-  /** What was typed, by the name of its field. */
+  /** The typed text by field label. */
   typed: Record<string, string>
 }
 
-/** Named as the test houses name them, so that the drivers of the server's tests serve here too. */
+/** Member names match those of the server's test app, so the server's test drivers accept this fixture too. */
 export interface Stage {
   faces: TestSite
   app: TestSite['app']
@@ -36,26 +36,32 @@ export interface Stage {
   nodeOf(id: string): Promise<Node>
   inside<T>(work: (ctx: Context) => Promise<T>): Promise<T>
   catchUp(): Promise<void>
-  /** Somebody new. Sessions end: after `passTo` ask for them by `again`, or by name. */
+  /** Creates a user and signs them in. Sessions expire, so use `again` or `named` after `passTo`. */
   signIn(role: Role, at: Node, more?: Pick<SignIn, 'name' | 'memberId'>): Promise<Person>
   again(person: Person): Promise<Person>
-  /** Whoever is called so and holds this post today, of the demo or of the story, newly signed in. */
+  /** Opens a new session for the user who has this name and holds this role today. */
   named(name: string, role: Role): Promise<Person>
-  /** A page on a device of their own, at the time of the house. It is closed when time passes. */
+  /** Opens a page on a new device whose clock matches the server's. `passTo` closes it. */
   open(person: Person, path: string, look?: Look): Promise<Page>
-  /** Asia/Shanghai. */
+  /** Today's date in Asia/Shanghai. */
   today(): string
-  /** It is nine in the morning of that day. @param jobs those of the night that the story needs, by name */
+  /**
+   * Sets the clock to 09:00 on `day`.
+   * @param jobs names of the nightly jobs to run
+   */
   passTo(day: string, ...jobs: string[]): Promise<void>
-  /** One of the frequent tasks, on a page that is open and is not loaded anew meanwhile. */
+  /** Runs `work` and records its input effort in `costs`. The page must not reload meanwhile. */
   task(name: string, page: Page, work: () => Promise<unknown>): Promise<void>
   costs: Record<string, Cost>
-  /** Keeps a PDF in test-results/papers. @returns its text, without spaces */
+  /**
+   * Saves a PDF in test-results/papers.
+   * @returns its text without spaces
+   */
   keepPaper(name: string, file: unknown): Promise<string>
   close(): Promise<void>
 }
 
-/** Runs in the page: counts what hands do from now on. A text that is put in whole costs as many keys as it is long. */
+/** Runs in the page and starts counting taps and keystrokes. Text inserted at once counts as one key per character. */
 function countHands(): void {
   const cost = { taps: 0, keys: 0, typed: {} as Record<string, string> }
   const stop = new AbortController()

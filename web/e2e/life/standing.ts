@@ -1,4 +1,4 @@
-/** A member of the village has died: the recorder writes it down at his record, and the township approves it from 今天. */
+/** Test steps for a member's death. The recorder enters it on the member's record, and the township approves it from 今天. */
 import { getCasePaper } from '#contract/core/caseDocuments'
 import { getCase, listCases } from '#contract/core/cases'
 import { fill } from '../fill.ts'

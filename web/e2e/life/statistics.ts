@@ -1,4 +1,7 @@
-/** A chapter of the long story: the branch compares its roster with the national one, and in January the township checks, locks and prints the year. */
+/**
+ * Test steps for statistics. The branch compares its roster with the national one. In January, the township checks, locks and prints the
+ * year.
+ */
 import { readFile } from 'node:fs/promises'
 import type { Page } from 'playwright-core'
 import { expect } from 'vitest'
@@ -8,7 +11,10 @@ import { withApproval } from '../../../server/test/approvals.ts'
 import { balanceOf, cellsIn } from '../../../server/test/statistics.ts'
 import type { Stage } from './stage.ts'
 
-/** The national system knows one education better, has somebody who is not here and lacks somebody who is. @returns the page, for pictures */
+/**
+ * Uploads a national roster with one different education level, one extra member and one missing member.
+ * @returns the page, for screenshots
+ */
 export async function compareRoster(stage: Stage): Promise<Page> {
   const [secretary, committee] = [await stage.named('李阿普', 'BRANCH_SECRETARY'), await stage.named('周丽萍', 'COMMITTEE_ADMIN')]
   const asked = { params: { organisationId: stage.village.id }, purpose: '与全国系统核对' }
@@ -33,7 +39,10 @@ export async function compareRoster(stage: Stage): Promise<Page> {
   return page
 }
 
-/** It must be January. @returns the page, and the text of the paper */
+/**
+ * Locks last year's statistics. The clock must be in January.
+ * @returns the page and the text of the annual report
+ */
 export async function lockStatistics(stage: Stage): Promise<{ page: Page; text: string }> {
   const year = Number(stage.today().slice(0, 4)) - 1
   const committee = await stage.named('周丽萍', 'COMMITTEE_ADMIN')

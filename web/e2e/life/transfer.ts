@@ -1,4 +1,7 @@
-/** A chapter of the long story: a member of 隔界村 moves to 彝人古镇 in 楚雄, another prefecture. They ask on the phone, and each who is next finds it on 今天. */
+/**
+ * Test steps for a transfer from 隔界村 to 彝人古镇 in 楚雄, another prefecture. The member applies on the phone, and each officer finds
+ * the next step on 今天.
+ */
 import type { Page } from 'playwright-core'
 import { expect } from 'vitest'
 import { getMyMember } from '#contract/directory/members'
@@ -12,12 +15,13 @@ import type { Stage } from './stage.ts'
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click()
 const follow = (page: Page, name: string | RegExp) => page.getByRole('link', { name }).first().click()
 
-/** The one button of the line on 今天 that says this. */
+/** Locates the link of the task on 今天 that contains this text. */
 const lineOf = (page: Page, words: string) => page.locator('li, article').filter({ hasText: words }).last().getByRole('link').last()
 
 /**
- * It all happens on the day of the stage. @param member signed in, in their post as a member of 隔界村
- * @returns where they belong now, and who looks after that
+ * Completes the transfer without advancing the clock.
+ * @param member signed in as a member of 隔界村
+ * @returns the new branch and committee, and their officers
  */
 export async function moveToAnotherPrefecture(
   stage: Stage,

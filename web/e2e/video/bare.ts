@@ -1,4 +1,7 @@
-/** The engine without the house, and bare pages in Chromium with fake devices: for the tests and the benchmark. `ENGINE=janus`: on a real Janus. */
+/**
+ * Harness for video tests and benchmarks: the video engine without the app, and minimal pages in Chromium with fake devices. `ENGINE=janus`
+ * uses a real Janus.
+ */
 import { createHmac, randomUUID } from 'node:crypto'
 import { once } from 'node:events'
 import { copyFile, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
@@ -15,7 +18,7 @@ import { launch } from '../browser.ts'
 import { startJanus } from './janus.ts'
 import type { Relay } from './relay.ts'
 
-/** Two seconds of something like a voice that never pauses, as WAV: the fake microphone only beeps, and silence is not sent. */
+/** Generates two seconds of continuous voice-like audio as WAV. The default fake microphone only beeps, and silence is not transmitted. */
 function voice(): Buffer {
   const [rate, samples] = [48_000, 96_000]
   const wav = Buffer.alloc(44 + 2 * samples)
@@ -54,7 +57,7 @@ export async function openBare() {
   const key = randomUUID()
   const sign = (text: string) => createHmac('sha256', key).update(text).digest()
   const video = new Video({ folder, sign, log: pino({ level: process.env['LOG_LEVEL'] ?? 'error' }), settings: { janus: janus?.settings } })
-  /** A recording among them is a copy that stays. */
+  /** All engine events. A `recorded` event points to a copy of the file that lasts until `close`. */
   const events: VideoEvent[] = []
   video.listen(async (event) => {
     if (event.type !== 'recorded') return void events.push(event)
@@ -82,7 +85,7 @@ export async function openBare() {
     video,
     events,
     janus,
-    /** A machine with camera and microphone. */
+    /** Launches a browser with a fake camera and microphone. */
     async device(age?: 'old'): Promise<Browser> {
       const browser = await launch(
         [
@@ -102,7 +105,7 @@ export async function openBare() {
       await page.goto(`${url}/?room=${room}&person=${person}${watches === true ? '&watches' : ''}`)
       return page
     },
-    /** Kills whatever forwards. Janus is started again, as its operator's service manager would. */
+    /** Kills the media server process. Janus is restarted here, as a service manager would do. */
     async killMedia(): Promise<void> {
       if (janus === undefined) return void process.kill(video.pid ?? NaN, 'SIGKILL')
       await janus.kill()
@@ -122,7 +125,7 @@ export type Counted = Awaited<ReturnType<Window['bare']['counted']>>[string]
 
 export const countedBy = (page: Page): Promise<Record<string, Counted>> => page.evaluate(() => window.bare.counted())
 
-/** What came of somebody since then. */
+/** Returns the media statistics received from one participant since the `before` snapshot. */
 export async function cameSince(page: Page, key: string, before: Record<string, Counted>): Promise<Counted> {
   const now = (await countedBy(page))[key]
   const more = (of: keyof Counted) => (now?.[of] ?? 0) - (before[key]?.[of] ?? 0)

@@ -1,4 +1,4 @@
-/** A real Janus, with the settings of server/video/janus but for its port. */
+/** Runs a real Janus with the settings in server/video/janus, on a free port. */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { randomUUID } from 'node:crypto'
 import { once } from 'node:events'
@@ -14,7 +14,7 @@ export interface Janus {
   kill(): Promise<void>
 }
 
-/** @throws Error when it is not installed */
+/** @throws Error if Janus is not installed */
 export async function startJanus(folder: string): Promise<Janus> {
   const probe = createServer().listen(0, '127.0.0.1')
   await once(probe, 'listening')

@@ -1,11 +1,11 @@
-/** A bare page around the connection: it shows what comes, and says what the browser has counted. */
+/** A minimal test page for the video connection. It plays incoming media and exposes WebRTC statistics. */
 import { joinRoom } from '../../shared/video/index.ts'
 import { camera, drawing } from '../../shared/video/sources.ts'
 
 declare global {
   interface Window {
     bare: typeof bare
-    /** Given by the test to a page on a bad line. */
+    /** Set by the test when the page must connect through the relay. */
     portTo?: (host: string, port: number) => Promise<number>
   }
 }
@@ -26,7 +26,7 @@ window.RTCPeerConnection = class extends RTCPeerConnection {
   }
 }
 
-// Everybody speaks with the same voice, which would be taken for an echo.
+// Disable audio processing. All participants play the same voice, which would be cancelled as echo.
 const getUserMedia = navigator.mediaDevices.getUserMedia.bind(navigator.mediaDevices)
 const raw = { echoCancellation: false, noiseSuppression: false, autoGainControl: false }
 navigator.mediaDevices.getUserMedia = (asked) => getUserMedia(asked?.audio === undefined ? asked : { audio: raw })
@@ -62,7 +62,7 @@ async function statsOf(stream: MediaStream | undefined): Promise<Partial<RTCInbo
 const penOf = (width: number, height: number) =>
   Object.assign(document.createElement('canvas'), { width, height }).getContext('2d') as CanvasRenderingContext2D
 
-/** In place of the camera. */
+/** Publishes an animated canvas in place of the camera. */
 function film(paint: (pen: CanvasRenderingContext2D) => void): Promise<void> {
   const pen = penOf(640, 360)
   const track = Object.assign(pen.canvas.captureStream().getTracks()[0] as MediaStreamTrack, { contentHint: 'motion' })
@@ -80,13 +80,13 @@ const bare = {
     pen.fillRect(0, 0, 800, 600)
     return room.setPicture(drawing(pen.canvas))
   },
-  /** Red, green and blue in the middle of somebody's picture. */
+  /** Returns the RGB value at the centre of a participant's video. */
   colourOf(key: string): number[] {
     const pen = penOf(100, 100)
     pen.drawImage(elements.get(`${key} video`) as HTMLVideoElement, 0, 0, 100, 100)
     return [...pen.getImageData(50, 50, 1, 1).data].slice(0, 3)
   },
-  /** What has come so far of each of the others. */
+  /** Returns the cumulative receive statistics for each other publisher. */
   async counted() {
     const others = room.view().people.filter(({ isMe, mayPublish }) => !isMe && mayPublish)
     const all = others.map(async ({ key, sound, picture }) => {
@@ -103,20 +103,20 @@ const bare = {
     })
     return Object.fromEntries(await Promise.all(all))
   },
-  /** The machine's clock, as 16 bars. */
+  /** Publishes the low 16 bits of the clock as black and white bars. */
   showClock: () =>
     film((pen) => {
       const now = Date.now()
       for (let bit = 0; bit < 16; bit++)
         Object.assign(pen, { fillStyle: (now >> bit) & 1 ? '#fff' : '#000' }).fillRect(40 * bit, 0, 40, 360)
     }),
-  /** A picture that takes all the bits it is given, as the fake camera does not. */
+  /** Publishes visual noise, which uses all available bandwidth. The fake camera does not. */
   showSnow: () =>
     film((pen) => {
       for (let flake = 0; flake < 60; flake++)
         Object.assign(pen, { fillStyle: `hsl(${360 * Math.random()} 60% 50%)` }).fillRect(640 * Math.random(), 360 * Math.random(), 20, 20)
     }),
-  /** By how many milliseconds the clock that somebody shows is behind on the screen here, in the next frames. */
+  /** Measures the video latency in milliseconds for each of the next frames. The participant must be running `showClock`. */
   async delaysOf(key: string, frames: number): Promise<number[]> {
     const [video, pen] = [elements.get(`${key} video`) as HTMLVideoElement, penOf(160, 1)]
     const delays: number[] = []

@@ -1,4 +1,4 @@
-/** A bad line: all UDP of one page passes through here. */
+/** A UDP relay that simulates packet loss, delay and limited bandwidth for one page. */
 import { createSocket, type Socket } from 'node:dgram'
 import { once } from 'node:events'
 
@@ -7,7 +7,7 @@ export interface Conditions {
   loss?: number
   /** Milliseconds, in each direction. */
   delay?: number
-  /** Bits a second, headers of IP and UDP included; what would wait longer than a router lets it is dropped. */
+  /** Bits per second, including IP and UDP headers. Packets that would queue longer than `queueMilliseconds` are dropped. */
   up?: number
   down?: number
 }
@@ -21,7 +21,7 @@ export class Relay {
   readonly #sockets = new Set<Socket>()
   readonly #freeAt = { up: 0, down: 0 }
 
-  /** The port here that leads there. */
+  /** Returns the relay port that forwards to this host and port. */
   portTo(host: string, port: number): Promise<number> {
     const known = this.#ports.get(`${host} ${port}`) ?? this.#open(host, port)
     this.#ports.set(`${host} ${port}`, known)

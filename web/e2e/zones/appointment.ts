@@ -1,4 +1,7 @@
-/** 选拔任用: 普永祥 becomes head of 农业农村局. Between these functions discs are carried and time passes. */
+/**
+ * Test steps for an appointment (选拔任用): 普永祥 becomes head of 农业农村局. The caller exchanges discs and advances the clock between
+ * steps.
+ */
 import type { Page } from 'playwright-core'
 import { expect } from 'vitest'
 import { addYears } from '#rules'
@@ -14,7 +17,7 @@ async function deskOf({ inner }: Zones, who: keyof typeof people, path = '/conso
   return inner.open(await inner.named(name, role), path, { size: 'console' })
 }
 
-/** From 今天 to the case. */
+/** Opens the user's task from 今天. */
 async function find(zones: Zones, who: keyof typeof people, stands: string): Promise<Page> {
   const desk = await deskOf(zones, who)
   await desk
@@ -35,7 +38,10 @@ async function take(desk: Page, step: string, answers: Answers, then: string): P
   await desk.locator('.watermark [data-text^=陈思远], .watermark [data-text^=罗文英]').first().waitFor()
 }
 
-/** Tried out, moved, recommended, inspected, decided and released. Then carry a disc out, and one back. */
+/**
+ * Runs the simulation, motion, recommendation, inspection and decision, and releases the notice. Afterwards, exchange a disc in each
+ * direction.
+ */
 export async function moveAndPublish(zones: Zones): Promise<void> {
   const today = zones.inner.today()
   const desk = await deskOf(zones, 'officer', '/console/establishment')
@@ -75,7 +81,10 @@ export async function moveAndPublish(zones: Zones): Promise<void> {
   await Promise.all([desk, head].map((page) => page.context().close()))
 }
 
-/** Once the extranet's answer is in, and five working days have passed since the notice arrived there. @returns the day after the probation */
+/**
+ * Completes the appointment. The extranet's reply must be imported, and the notice must have been there for five working days.
+ * @returns the day after probation ends
+ */
 export async function takeOffice(zones: Zones): Promise<string> {
   await runJobToEnd(zones.inner.app, 'cases.keepTime')
   const desk = await find(zones, 'officer', '公示期满')
@@ -88,7 +97,7 @@ export async function takeOffice(zones: Zones): Promise<string> {
   return addYears(zones.inner.today(), 1)
 }
 
-/** On the day that `takeOffice` gave, or later. */
+/** Confirms the appointment after probation. Call it on or after the day returned by `takeOffice`. */
 export async function confirm(zones: Zones): Promise<void> {
   await runJobToEnd(zones.inner.app, 'cases.keepTime')
   const head = await find(zones, 'head', '试用期满')

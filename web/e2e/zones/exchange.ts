@@ -1,4 +1,4 @@
-/** The way between the zones, for every chapter: the demo's four officers pair them and carry the discs. */
+/** Test steps in which the demo's four exchange officers pair the zones and transfer packages. */
 import { readFile } from 'node:fs/promises'
 import type { Locator, Page } from 'playwright-core'
 import { expect } from 'vitest'
@@ -13,7 +13,7 @@ import type { Zones } from './stage.ts'
 const names = { extranet: ['木云生', '谭雪莲'], intranet: ['方志诚', '苏婉清'] } as const
 const atDesk = { size: 'console' } as const
 
-/** Signed in anew, since sessions end when time passes. */
+/** Signs the officers in again, because sessions expire when the clock advances. */
 async function officersOf(stage: Stage) {
   const [maker, approver] = names[stage.app.services.zone]
   return { maker: await stage.named(maker, 'EXCHANGE_OFFICER'), approver: await stage.named(approver, 'EXCHANGE_OFFICER') }
@@ -28,7 +28,7 @@ async function download(page: Page, press: Locator) {
   return { name: file.suggestedFilename(), mimeType: 'application/octet-stream', buffer: await readFile(await file.path()) }
 }
 
-/** Projections and the jobs that are due have run: whatever is to cross waits to be packed. */
+/** Waits for projections and due jobs, so that all outbound data is ready to pack. */
 async function atRest(stage: Stage): Promise<void> {
   const busy = async () => {
     await stage.catchUp()
@@ -40,11 +40,11 @@ async function atRest(stage: Stage): Promise<void> {
   }
   await expect.poll(busy, { timeout: 180_000 }).toEqual([])
   await stage.catchUp()
-  // It runs every minute, and a story has a clock of its own.
+  // This job normally runs every minute, but scheduled jobs are off when a test controls the clock.
   await runJobToEnd(stage.app, 'exchange.sendRosters')
 }
 
-/** In each zone one officer enters the other zone's card, and the second types the fingerprint from the screen over there. */
+/** Pairs the zones. In each, one officer uploads the other zone's card and a second types the fingerprint shown in the other zone. */
 export async function pairZones({ outer, inner }: Zones): Promise<void> {
   const sit = async (stage: Stage) => {
     const { maker, approver } = await officersOf(stage)
@@ -67,7 +67,7 @@ export async function pairZones({ outer, inner }: Zones): Promise<void> {
   await Promise.all([join(one, other), join(other, one)])
 }
 
-/** All that waits in a zone crosses by hand: packed, approved by a second person, downloaded, imported; the code of the receipt is typed. */
+/** Transfers all pending data through the UI: pack, second-person approval, download, import and receipt code. */
 export async function byDisc(zones: Zones, from: Zone): Promise<void> {
   const [here, there] = endsOf(zones, from)
   await atRest(here)
@@ -101,7 +101,7 @@ export async function byDisc(zones: Zones, from: Zone): Promise<void> {
   await there.catchUp()
 }
 
-/** The same without pages, for the discs in between. Nothing need wait. */
+/** Like `byDisc`, but through the API. Also works when no data is pending. */
 export async function byHttp(zones: Zones, from: Zone): Promise<void> {
   const [here, there] = endsOf(zones, from)
   await atRest(here)

@@ -1,9 +1,14 @@
-/** A chapter of the year in two zones: the officer opens a file from the roster, adds a fact, and takes the form of appointment away. */
+/**
+ * Test steps in which a personnel officer creates a cadre file from the roster, adds an education record and downloads the approval form.
+ */
 import { readFile } from 'node:fs/promises'
 import { expect } from 'vitest'
 import type { Zones } from './stage.ts'
 
-/** @param name of a member whose roster has come in, and who has no file @returns the address of the new file */
+/**
+ * @param name a member who is on an imported roster and has no file yet
+ * @returns the IDs of the new file and its office
+ */
 export async function openFileFromRoster({ inner, office }: Zones, name: string) {
   const page = await inner.open(await inner.named('陈思远', 'PERSONNEL_OFFICER'), '/console/files', { size: 'console' })
   await page.getByRole('button', { name: '档案维护和审核' }).click()
@@ -11,7 +16,7 @@ export async function openFileFromRoster({ inner, office }: Zones, name: string)
   await page.getByRole('combobox', { name: '党员名册里的哪一位？' }).fill(name)
   await page.locator('.ant-select-item-option', { hasText: name }).first().click()
   await page.getByRole('button', { name: '从名册建立' }).click()
-  // What the roster knows is there without being typed.
+  // The roster's data is prefilled.
   await page.getByRole('region', { name: '基本情况' }).getByText('出生日期').waitFor()
 
   const education = page.getByRole('region', { name: '学历学位' })

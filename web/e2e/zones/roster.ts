@@ -1,7 +1,7 @@
-/** The chapter of what crosses: the roster is seen inside, a notice is read outside. */
+/** Checks for exchanged data: the roster on the intranet, and a notice on the extranet. */
 import type { Page } from 'playwright-core'
 
-/** On the intranet's console, after a disc: the member is found below this organisation, in a list that says it is a copy. */
+/** Checks, after an import, that the intranet console lists the member under this organisation and labels the list as a copy. */
 export async function seeOnRoster(office: Page, organisationId: string, name: string): Promise<void> {
   await office.goto(new URL(`/console/o/${organisationId}/members`, office.url()).href)
   await office.getByText('来自外网的副本').waitFor()
@@ -10,7 +10,10 @@ export async function seeOnRoster(office: Page, organisationId: string, name: st
   await office.locator('.member-name', { hasText: name }).waitFor()
 }
 
-/** On a phone of the extranet, signed in or not. @returns what the notice says */
+/**
+ * Opens a notice in the extranet's phone app. Sign-in is optional.
+ * @returns the notice's text
+ */
 export async function readNotice(phone: Page, title: string): Promise<string> {
   await phone.goto(new URL('/news', phone.url()).href)
   await phone.getByRole('link', { name: title }).first().click()

@@ -1,4 +1,4 @@
-/** Both zones for a story, each with its own database, keys and people, in one browser and under one clock. */
+/** Fixture with both zones. Each has its own database, keys and users. They share one browser and one clock. */
 import { randomBytes } from 'node:crypto'
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -16,11 +16,14 @@ import { openStage, type Stage, stageOn } from '../life/stage.ts'
 
 export interface Zones {
   outer: Stage
-  /** The same helpers, on the intranet: `inner.open(await inner.named('陈思远', 'PERSONNEL_OFFICER'), '/console', { size: 'console' })`. */
+  /**
+   * The intranet (`outer` is the extranet). Example: `inner.open(await inner.named('陈思远', 'PERSONNEL_OFFICER'), '/console', { size:
+   * 'console' })`.
+   */
   inner: Stage
-  /** 金平县委, inside. */
+  /** 金平县委 on the intranet. */
   office: Node
-  /** In both zones it is nine in the morning of that day. Pages are closed, and sessions have ended. */
+  /** Sets both zones to 09:00 on `day`. This closes open pages, and sessions expire. */
   passTo(day: string): Promise<void>
   close(): Promise<void>
 }

@@ -1,4 +1,6 @@
-/** A talent applies outside, is judged inside, and is told outside. Between these functions a disc is carried. */
+/**
+ * Test steps for a talent application that is filed on the extranet and judged on the intranet. The caller exchanges a disc between steps.
+ */
 import type { Page } from 'playwright-core'
 import { expect } from 'vitest'
 import { agencyId } from '#modules/directory/agencies'
@@ -12,7 +14,10 @@ import type { Zones } from './stage.ts'
 
 const name = '李阿香'
 
-/** On her phone; then recommended and checked. @returns her phone, with the case open on it */
+/**
+ * Submits the application on a phone, then has it recommended and checked.
+ * @returns the applicant's page, with the case open
+ */
 export async function applyOutside({ outer }: Zones): Promise<Page> {
   const phone = await outer.faces.openAs(name, '/services/talent/apply')
   const next = () => phone.locator('.foot button').click()
@@ -47,14 +52,14 @@ export async function applyOutside({ outer }: Zones): Promise<Page> {
   return phone
 }
 
-/** Somebody finds it on 今天 and presses its button. */
+/** Opens the user's task from 今天. */
 async function fromToday(inner: Stage, who: string, role: Role, act: string): Promise<Page> {
   const page = await inner.open(await inner.named(who, role), '/console', { size: 'console' })
   await page.getByRole('listitem').filter({ hasText: '人才申报' }).getByRole('link', { name: act }).click()
   return page
 }
 
-/** After a disc has gone in. */
+/** Runs the expert review and the decision. The application must already be imported into the intranet. */
 export async function judgeInside({ inner }: Zones): Promise<void> {
   const [first, ...others] = ['苏文澜', '木建华', '刀玉兰']
   const office = await fromToday(inner, '沈立群', 'PERSONNEL_OFFICER', '去请专家')
@@ -81,7 +86,7 @@ export async function judgeInside({ inner }: Zones): Promise<void> {
   await head.locator('.beside-record .facts').getByText('评审通过').waitFor()
 }
 
-/** After a disc has come out. */
+/** Checks that the applicant sees the result but no reviewer details. The result must already be imported into the extranet. */
 export async function tellOutside({ outer }: Zones, phone: Page): Promise<void> {
   await outer.catchUp()
   const { pathname } = new URL(phone.url())

@@ -1,4 +1,7 @@
-/** 编制职数: every position with its places and holders; beside it a position, a unit, or moves that are tried out. */
+/**
+ * Staffing page (编制职数): lists each position with its authorised headcount and holders. The side pane edits a position or unit, or
+ * simulates moves.
+ */
 import { Button } from 'antd'
 import { getEstablishment } from '#contract/intranet/appointments'
 import type { ReturnsOf } from '#contract/operation'

@@ -1,4 +1,7 @@
-/** 模拟调整: one move or a chain of them, with what speaks against each. A move that will do becomes a motion without being typed again. */
+/**
+ * Move simulation (模拟调整): checks one personnel move or a chain of moves and shows the objections to each. An allowed move can prefill a
+ * motion.
+ */
 import { Button, Checkbox } from 'antd'
 import { useState } from 'react'
 import { useLocation } from 'wouter'
@@ -16,7 +19,7 @@ import { useAction } from '../../shared/query.ts'
 const code = 'cadre-appointment'
 const tones = { BARS: 'bad', ASKS: 'wait', NOTE: 'calm' } as const
 
-/** As the motion asks it. */
+/** A move, with the same fields as the motion form. */
 type Move = { key: number; candidate?: Chosen | undefined; position?: Chosen | undefined; keeps: boolean }
 
 export function Simulation({ organisationId }: { organisationId: string }) {

@@ -1,4 +1,4 @@
-/** A unit and a position, written down or changed. */
+/** Forms to create or edit a unit or a position. */
 import { Button } from 'antd'
 import { useState } from 'react'
 import { abolishPosition, type getEstablishment } from '#contract/intranet/appointments'
@@ -57,7 +57,7 @@ export function UnitForm({ organisationId, id, unit, onDone }: Props & { unit: E
 }
 
 interface PositionProps extends Props {
-  /** Where a new one is, if that is known. */
+  /** The preselected unit for a new position. */
   unitId: string | undefined
   units: Establishment['units']
   positions: Establishment['items']

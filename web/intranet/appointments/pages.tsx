@@ -1,4 +1,4 @@
-/** Appointments and journeys are cases, on the pages that all cases have; beside them, the travel documents that the office holds. */
+/** Pages for appointments and private travel, which reuse the generic case page, and the list of travel documents that the office holds. */
 import { Button } from 'antd'
 import { getAppointmentForm, listTravelDocuments } from '#contract/intranet/appointments'
 import { formFormats } from '#contract/intranet/dossier'

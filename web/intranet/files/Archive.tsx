@@ -1,4 +1,4 @@
-/** 档案材料: the three ages with their proof, the catalogue by class, and what is still missing. */
+/** Archive tab (档案材料): the three ages with their evidence, the document catalogue by class, and the missing documents. */
 import { Button } from 'antd'
 import { useState } from 'react'
 import { ages, ageStates, decideAge, getArchive, getArchiveCatalogue, paperClasses, putPortrait } from '#contract/intranet/dossier'

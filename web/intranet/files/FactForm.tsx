@@ -1,4 +1,4 @@
-/** Writing down or correcting one fact: the form of its kind, with its days and what it is tied to. */
+/** Form to add or correct one fact in a cadre file: the fields of its kind, its dates, and the linked position or relative. */
 import { Button, Popconfirm } from 'antd'
 import { useState } from 'react'
 import { listUnits, putFact, strikeFact } from '#contract/intranet/cadres'
@@ -23,7 +23,7 @@ interface FactFormProps {
 
 const optional = { optional: true } as const
 
-/** What a fact is tied to is found as an appointment finds it. */
+/** The record that each kind of fact links to. The pickers reuse the lookups of the appointment procedure. */
 const ties: Partial<Record<FactKind, { name: string; words: TranslationKey }>> = {
   OFFICE: { name: 'position', words: 'dossier.position' },
   KIN: { name: 'candidate', words: 'dossier.kinFile' },
@@ -44,7 +44,7 @@ export function FactForm({ file, id, kind, before, onDone }: FactFormProps) {
   const [kinName, setKinName] = useState(before?.answers['name'] as string | undefined)
   const seat = positions.find((one) => one.id === tiedTo)
   const tiedName = seat ? `${unitNames.get(seat.unitId)}${seat.name}` : (kinName ?? '')
-  // What the choice says is not asked again.
+  // Values that come from the linked record are left out of the form.
   const known: Answers = tiedTo === null || tiedTo === wasTiedTo ? {} : seat ? { title: tiedName, level: seat.level } : { name: tiedName }
   function choose(entry: Chosen | undefined) {
     setTiedTo(entry?.entryId ?? null)
@@ -52,7 +52,7 @@ export function FactForm({ file, id, kind, before, onDone }: FactFormProps) {
   }
   const form: Form<CompiledCondition> = {
     ...Object.fromEntries(Object.entries(own).filter(([key]) => !(key in known))),
-    // An archive reaches further back than the few years that are offered elsewhere.
+    // Use free text, because archives go back further than the few years that the year picker offers.
     ...(own['year'] && { year: { ...own['year'], type: 'text' } }),
     ...(kind === 'REGISTRATION' &&
       units.length > 0 && { unitId: question('dossier.unit', 'one of', { ...optional, options: named([...unitNames]) }) }),
@@ -61,7 +61,7 @@ export function FactForm({ file, id, kind, before, onDone }: FactFormProps) {
   }
   const { from, until, positionId, unitId } = before ?? {}
 
-  /** What waits for a head leaves nothing to type; any other refusal stands in the form. */
+  /** Closes the form if the change now waits for the office head's approval. Other errors stay visible in the form. */
   function handedIn({ code }: Problem) {
     if (code !== 'AGREEMENT_NEEDED') return
     tell(t('dossier.handedIn'))
@@ -81,7 +81,7 @@ export function FactForm({ file, id, kind, before, onDone }: FactFormProps) {
       ...(before && { version: before.version }),
     }
     putting.run({ params, body }).then(() => {
-      // What is sealed does not appear, so it is said that it arrived.
+      // Sealed facts do not appear in the list, so confirm the save with a toast.
       if (partOf[kind] === 'SEALED') tell(t('dossier.sealedNow'))
       return onDone()
     }, handedIn)

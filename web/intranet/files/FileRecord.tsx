@@ -1,4 +1,4 @@
-/** One person's file: its facts part by part, its archive, and the form that is made of them. */
+/** One cadre file: its facts by section, its archive, and downloads of the approval form. */
 import { DownloadOutlined } from '@ant-design/icons'
 import { Button, Segmented } from 'antd'
 import { useState } from 'react'
@@ -81,7 +81,7 @@ function PartOfFile({ file, whole, part }: { file: OfFile; whole: ReturnsOf<type
   const isClosed = whole.closed.includes(part)
   const particulars = part === 'BASIC' ? facts.at(-1) : undefined
   const kinds = factKinds.filter((kind) => partOf[kind] === part)
-  // What is corrected without a closed field would lose it.
+  // Hide the edit button if the user cannot read one of the fact's fields, because saving would erase that field.
   const correct = (fact: Fact, words: string) =>
     !whole.closedFields.some((field) => field.startsWith(`${fact.kind}.`)) && (
       <button

@@ -1,4 +1,6 @@
-/** 干部档案: the files of an office, one of them open beside the list. Nothing is shown before its purpose is said. */
+/**
+ * Cadre files page (干部档案): an office's files, with one open beside the list. The user must select a purpose before any data is shown.
+ */
 import { Button } from 'antd'
 import { listUnits } from '#contract/intranet/cadres'
 import { listCadres } from '#contract/intranet/dossier'
@@ -43,7 +45,7 @@ function Files({ purpose }: { purpose: Purpose }) {
       filters={filters}
       asked={request}
       empty={t(filters.narrowed ? 'dossier.nobody' : 'dossier.empty')}
-      // An open file brings its own.
+      // An open file sets its own watermark.
       above={watermark !== undefined && filters.address.get('cadre') === undefined && <Watermark text={watermark} />}
       adds={{ words: t('dossier.open'), newId }}
       renderActs={(open) => <Button onClick={() => open('lrmx', newId())}>{t('dossier.lrmx.title')}</Button>}

@@ -1,4 +1,4 @@
-/** Opening a file: from the roster, by hand, or from an `.lrmx` after a look at what it would write. */
+/** Forms that create a cadre file: from the member roster, by manual entry, or from an `.lrmx` file after a preview. */
 import { Button } from 'antd'
 import { useState } from 'react'
 import { putCadre } from '#contract/intranet/cadres'
@@ -44,7 +44,7 @@ export function NewFile({ file, onDone }: OpeningProps) {
   )
 }
 
-/** Name and sex of a new file, or of `before`. */
+/** Form for the name and sex in a new file, or in the existing file `before`. */
 export function Naming({ file, before, onDone }: OpeningProps & { before?: ReturnsOf<typeof putCadre> }) {
   const t = useT()
   const { run, busy, problem } = useAction(putCadre)

@@ -1,4 +1,4 @@
-/** Entering a paper in the catalogue, or correcting its line. */
+/** Form to add a document to the archive catalogue or correct its entry. */
 import { Button, Popconfirm } from 'antd'
 import { ages, type getArchive, paperClasses, putPaper, strikePaper } from '#contract/intranet/dossier'
 import type { BodyIn, ReturnsOf } from '#contract/operation'
@@ -10,12 +10,12 @@ import { useAction } from '../../shared/query.ts'
 import { dotted, type Fact, FileForm, named, type OfFile, question, useFactForms } from './parts.tsx'
 
 export type Paper = ReturnsOf<typeof getArchive>['papers'][number]
-/** A paper with what is known of it already. */
+/** The initial values of the document being added or edited. */
 export type Entering = Partial<Paper> & { id: string }
 
 const optional = { optional: true } as const
 
-/** Papers write 1975.3 or 1975年3月12日. */
+/** Converts a date as documents write it (1975.3 or 1975年3月12日) to ISO format. */
 const asDay = (typed: unknown) =>
   (typed as string | undefined)?.normalize('NFKC').replace(/^(\d{4})\D(\d\d?)(?:\D(\d\d?))?\D?$/, (_all, ...said: (string | undefined)[]) =>
     said

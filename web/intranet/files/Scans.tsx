@@ -1,4 +1,4 @@
-/** The scanned pages of one paper: read one at a time, sent many at once. */
+/** Shows a document's scans one page at a time and uploads them in batches. */
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { Button, Pagination, Progress } from 'antd'
 import { useEffect, useRef, useState } from 'react'
@@ -10,10 +10,9 @@ import { useT } from '../../shared/i18n.ts'
 import type { Paper } from './PaperForm.tsx'
 import { Choose, type OfFile } from './parts.tsx'
 
-/** So many are on their way together. */
 const atOnce = 2
 
-/** The mark is drawn into the page itself, so it is there in either theme, and when the picture is saved or printed. */
+/** Draws the watermark into the image itself, so that it shows in both themes and on saved or printed copies. Returns a data URL. */
 async function marked(file: File, watermark: string): Promise<string> {
   const page = await createImageBitmap(file)
   const { width, height } = page
@@ -41,9 +40,9 @@ export function Scans({ file, paper, purpose, watermark }: { file: OfFile; paper
   const [failed, setFailed] = useState<string[]>([])
   const waiting = useRef<[page: number, body: File][]>([])
   const stop = () => void (waiting.current = [])
-  // Whoever closes the paper sends no more of it.
+  // Closing the document cancels the queued uploads.
   useEffect(() => () => void (waiting.current = []), [])
-  // Nothing is kept of a page that is no longer shown.
+  // Drop a page from the cache as soon as it is no longer displayed.
   const picture = useQuery<string, Problem>({
     queryKey: [getScan.id, params, purpose, page],
     queryFn: async () => marked(await callForFile(getScan, { params, query: { purpose, page } }), watermark),

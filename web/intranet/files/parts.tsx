@@ -1,4 +1,4 @@
-/** What the pages of a file share. */
+/** Form components and formatters shared by the cadre file pages. */
 import { type ComponentProps, type ReactNode, useEffect, useRef, useState } from 'react'
 import { getFactForms, type getCadre } from '#contract/intranet/cadres'
 import type { ReturnsOf } from '#contract/operation'
@@ -13,7 +13,10 @@ import { useOperation } from '../../shared/query.ts'
 export type OfFile = { organisationId: string; cadreId: string }
 export type Fact = ReturnsOf<typeof getCadre>['facts'][number]
 
-/** A question of a page's own, for the renderer of forms. @param key of its words */
+/**
+ * Builds a field definition for the form renderer.
+ * @param key translation key of the label
+ */
 export const question = (
   key: TranslationKey,
   type: Field<CompiledCondition>['type'],
@@ -27,7 +30,10 @@ export const question = (
 const toWrong = (form: HTMLElement | null) =>
   requestAnimationFrame(() => form?.querySelector<HTMLElement>('[data-wrong] :is(input, textarea, select)')?.focus())
 
-/** A form that opens within a file. What is refused stands at its question, which takes the focus; whoever closes it is back at the button that opened it. */
+/**
+ * Inline form in a cadre file. Shows each error at its field and focuses the first invalid one. On close, returns focus to the button that
+ * opened it.
+ */
 export function FileForm({ problem, ...rest }: Omit<ComponentProps<typeof CaseForm>, 'name'>) {
   const own = useRef<HTMLDivElement>(null)
   const [opener] = useState(document.activeElement as HTMLElement | null)
@@ -44,11 +50,11 @@ export function FileForm({ problem, ...rest }: Omit<ComponentProps<typeof CaseFo
   )
 }
 
-/** Options that are called the same in both languages. */
+/** Builds options whose labels are the same in both languages. */
 export const named = (all: readonly (readonly [id: string, name: string])[]) =>
   Object.fromEntries(all.map(([id, name]) => [id, { zh: name, en: name }]))
 
-/** The form of each kind of fact, and a fact's answers in words. */
+/** Returns the form definition for each kind of fact, and functions that format a fact's values. */
 export function useFactForms(organisationId: string) {
   const localize = useLocalize()
   const { data } = useOperation(getFactForms, { params: { organisationId } }, { staleTime: Infinity })
@@ -61,7 +67,7 @@ export function useFactForms(organisationId: string) {
   return { formOf, answersOf, lineOf }
 }
 
-/** These last; the others happen on a day. */
+/** Kinds of fact that cover a period. Other kinds have a single date. */
 export const lasting: readonly FactKind[] = ['OFFICE', 'GRADE', 'REGISTRATION', 'EDUCATION', 'KIN', 'SANCTION', 'TRAVEL', 'CERTIFICATE']
 
 export const dotted = (day: string): string => day.replaceAll('-', '.')
@@ -77,7 +83,7 @@ interface ChooseProps {
   children: ReactNode
 }
 
-/** A button that chooses files, in the order of their names: 2 before 10. */
+/** File picker button. Sorts the selected files by name in numeric order (2 before 10). */
 export const Choose = ({ children, onFiles, ...input }: ChooseProps) => (
   <label className="chip file-choice">
     {children}

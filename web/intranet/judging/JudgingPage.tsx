@@ -1,4 +1,4 @@
-/** 人才评审, for the office: applications as they came, and beside them the one thing that each needs next. */
+/** Talent review page (人才评审) for the office: lists incoming applications and shows the next action for the selected one. */
 import { Button } from 'antd'
 import { useState } from 'react'
 import { decideJudged, getJudged, judgingStates, listJudged, putReviewers, reviewerVerdicts } from '#contract/intranet/judging'

@@ -1,4 +1,4 @@
-/** 我的评审, for a reviewer: blinded applications, each with their own verdict. */
+/** Reviewer's page (我的评审): anonymised applications, each with this reviewer's verdict. */
 import { Button } from 'antd'
 import { declareTies, listMyReviews, putVerdict, reviewerVerdicts } from '#contract/intranet/judging'
 import type { ReturnsOf } from '#contract/operation'

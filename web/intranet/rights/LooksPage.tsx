@@ -1,4 +1,4 @@
-/** 查阅记录, for the head of the office: who read which file and why, what was exported, and when sealed parts were opened. */
+/** Access log (查阅记录) for the office head: file reads with their purposes, exports, and openings of sealed sections. */
 import { Button } from 'antd'
 import { endOpening, listFileLooks, listOpenings } from '#contract/intranet/cadres'
 import type { ReturnsOf } from '#contract/operation'
@@ -78,7 +78,7 @@ function useLookColumns(): Column<ReturnsOf<typeof listFileLooks>['items'][numbe
       cell: (row) =>
         row.paper === null ? (
           <>
-            {/* First, for the end of a long line is cut off. */}
+            {/* The badge comes first because long cells are truncated. */}
             {row.parts.includes('SEALED') && <StatusBadge tone="late">{t(parts.words.SEALED)}</StatusBadge>}{' '}
             {row.parts.flatMap((part) => (part === 'SEALED' ? [] : t(parts.words[part]))).join(' · ')}
           </>

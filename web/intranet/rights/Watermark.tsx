@@ -1,4 +1,4 @@
-/** Every page of the intranet bears the name of whoever looks at it, on the screen and on paper. */
+/** Watermarks every intranet page with the user's name, on screen and in print. */
 import { createContext, type ReactNode, useContext, useEffect, useState } from 'react'
 import { createPortal } from 'react-dom'
 import { showExactly } from '../../shared/dates.ts'
@@ -7,7 +7,9 @@ import './watermark.css'
 
 const Marks = createContext<(change: (marks: readonly string[]) => readonly string[]) => void>(() => {})
 
-/** Around all pages. With the name and the minute, a look is found in the audit. */
+/**
+ * Wraps all pages. The default watermark is the user's name and the current minute, which is enough to find the access in the audit log.
+ */
 export function Watermarked({ children }: { children: ReactNode }) {
   const { me } = useSession()
   const [marks, setMarks] = useState<readonly string[]>([])
@@ -32,7 +34,10 @@ export function Watermarked({ children }: { children: ReactNode }) {
   )
 }
 
-/** While it is there, the watermark is this one. @param text as the server gave it with what is shown, with the number of the look */
+/**
+ * Overrides the default watermark while mounted.
+ * @param text the watermark that the server sent with the data; it includes the access log number
+ */
 export function Watermark({ text }: { text: string }) {
   const change = useContext(Marks)
   useEffect(() => {

@@ -1,4 +1,4 @@
-/** What every page that shows a file has: the purpose it is opened for, and what stays closed. */
+/** Access controls for pages that show a cadre file: the purpose selector and the notices for restricted sections. */
 import { LockOutlined, UnlockOutlined } from '@ant-design/icons'
 import { Button, Input } from 'antd'
 import { type ReactNode, useState } from 'react'
@@ -12,7 +12,10 @@ import { useLanguage, useT } from '../../shared/i18n.ts'
 import { useAction } from '../../shared/query.ts'
 import './rights.css'
 
-/** The purpose stands in the address, so it is asked once for all files that are read for it. Show `chooser` above the file, and no file without a purpose. */
+/**
+ * Returns the selected purpose and its selector. The purpose is stored in the URL, so the user selects it once for many files. Render
+ * `chooser` above the file, and never show a file without a purpose.
+ */
 export function usePurpose(): { purpose: Purpose | undefined; chooser: ReactNode } {
   const t = useT()
   const address = useAddress()
@@ -41,7 +44,7 @@ interface OfFile {
   cadreId: string
 }
 
-/** In place of a part that is not open; the sealed one can be asked for. */
+/** Placeholder for a section that the user may not read. For the sealed section it offers to request access. */
 export function Closed({ part, file }: { part: Part; file: OfFile }) {
   const t = useT()
   const [reason, setReason] = useState('')
@@ -75,7 +78,7 @@ export function Closed({ part, file }: { part: Part; file: OfFile }) {
   )
 }
 
-/** Above the sealed part while it is open. */
+/** Banner above the sealed section while it is open, with a button to seal it again. */
 export function Opened({ organisationId, opening }: { organisationId: string; opening: { id: string; until: string } }) {
   const t = useT()
   const language = useLanguage()

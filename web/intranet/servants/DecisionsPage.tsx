@@ -1,4 +1,4 @@
-/** Whatever is or was decided about civil servants, a kind at a time. */
+/** Lists open and decided cases about civil servants, one procedure at a time. */
 import { Work } from '../../console/core/cases/Work.tsx'
 
 const kinds = ['grade-promotion', 'servant-registration', 'servant-probation', 'servant-change', 'servant-resignation', 'yearly-assessment']

@@ -1,4 +1,4 @@
-/** 公务员统计 for any day. */
+/** Civil servant statistics (公务员统计) as of a selected date. */
 import { Button } from 'antd'
 import { getServantFigures, getServantFiguresBook } from '#contract/intranet/servants'
 import { DayField } from '../../console/ui/field/DayField.tsx'

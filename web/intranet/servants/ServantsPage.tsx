@@ -1,4 +1,7 @@
-/** 名册和职级: civil servants by name, the quota of their unit, and beside them one person with the sum of their years. */
+/**
+ * Roster and grades page (名册和职级): civil servants and their unit's grade quota. The side pane shows how one person's qualifying years
+ * are calculated.
+ */
 import { Button } from 'antd'
 import { useState } from 'react'
 import type { ReturnsOf } from '#contract/operation'

@@ -1,4 +1,4 @@
-/** 年度考核: everybody of a unit on one sheet, 称职 unless it is changed, with the cap on 优秀 in sight. */
+/** Annual assessment page (年度考核): all staff of a unit in one table. The default outcome is 称职, and the cap on 优秀 is displayed. */
 import { Button, Input } from 'antd'
 import { useState } from 'react'
 import { openCase } from '#contract/core/cases'
@@ -25,7 +25,7 @@ const yearsShown = 6
 export function YearlyPage() {
   const t = useT()
   const { organisationId, asked: office, units } = useOffice()
-  // From December on it is this year's.
+  // The latest assessment year: the current year in December, otherwise the previous year.
   const last = Number(addMonths(useToday(), 1).slice(0, 4)) - 1
   const years = Array.from({ length: yearsShown }, (_, n) => String(last - n))
   const filters = useFilters({

@@ -3,7 +3,7 @@ import { useOperation } from '../../shared/query.ts'
 import { useSession } from '../../shared/session.tsx'
 import './servants.css'
 
-/** The office in whose post one acts, and its units as a choice. */
+/** Returns the office of the active post, and its units as filter options. */
 export function useOffice() {
   const organisationId = useSession().post?.organisationId ?? ''
   const request = useOperation(listUnits, { params: { organisationId } })

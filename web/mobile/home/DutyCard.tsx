@@ -1,4 +1,4 @@
-/** One duty in words, with the cheapest way to meet it; “why” opens the rule and its article. */
+/** Shows one duty and the easiest way to meet it. The "why" button opens the rule and its article. */
 import { useState } from 'react'
 import { Link } from 'wouter'
 import { dutyStates } from '#contract/party-life/duties'
@@ -9,7 +9,7 @@ import { showShortDay, today } from '../ui/days.ts'
 import { Why } from '../ui/Why.tsx'
 import { dutyWords } from './dutyWords.ts'
 
-/** @param gatherings those of the branch around now */
+/** @param gatherings the branch's recent and upcoming gatherings */
 export function DutyCard({ duty, gatherings }: { duty: Duty; gatherings: readonly GatheringRow[] }) {
   const t = useT()
   const localize = useLocalize()

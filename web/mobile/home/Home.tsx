@@ -1,4 +1,4 @@
-/** Home: what I owe and what I am owed, most urgent first, each with the shortest way to do it. Nothing to do? It says so. */
+/** Home page: the user's tasks, duties and gatherings, most urgent first, each with a direct link to the action. */
 import { lazy, Suspense, useState } from 'react'
 import { Link } from 'wouter'
 import { listDuties, listToRing } from '#contract/party-life/duties'
@@ -41,12 +41,12 @@ const NewsCard = lazy(async () => ({ default: (await import('../core/cases/news/
 
 const Away = lazy(async () => ({ default: (await import('../party-life/floating/HomeCard.tsx')).HomeCard }))
 
-/** Gatherings and duties are looked for this far ahead; what was missed longer ago is history and stands on the console. */
+/** Date range for gatherings and duties. Older missed duties appear only in the console. */
 const aheadDays = 60
 const backDays = 62
 
 const noticesAsked = 30
-/** So many of those below who need help are named here; the others stand under the third tab. */
+/** Maximum number of organisations needing help to show here. The third tab lists them all. */
 const mostBehind = 3
 
 export function Home() {
@@ -86,7 +86,7 @@ export function Home() {
   )
 }
 
-/** The post one acts in; rights of several posts never add up, so one is chosen. */
+/** Shows and switches the active post. Permissions of several posts are never combined, so the user selects one. */
 function PostLine() {
   const t = useT()
   const { me, post, choosePost } = useSession()
@@ -111,13 +111,13 @@ function PostLine() {
   )
 }
 
-/** How old what is shown is: the time of the last answer. */
+/** Shows the time of the last server response. */
 function Fresh() {
   const t = useT()
   const language = useLanguage()
   const { reached } = useSync()
   const mine = useOperation(listMyGatherings, { query: { limit: 200 } })
-  // Out of range the line at the top says how old everything is: what is kept here was read just now, but it is older.
+  // When offline, `dataUpdatedAt` is the time of the cache read, not the age of the data. The sync status bar shows the real age.
   if (mine.dataUpdatedAt === 0 || !reached) return null
   const time = showTime(new Date(mine.dataUpdatedAt).toISOString(), language)
   return (
@@ -127,7 +127,7 @@ function Fresh() {
   )
 }
 
-/** Of the branch one looks after it is known what one may do. */
+/** `may` lists the allowed steps. It is present only for gatherings of the branch that the user manages. */
 type Listed = GatheringRow & { may?: readonly GatheringStep[] }
 
 interface Row {
@@ -136,7 +136,7 @@ interface Row {
   act: Act | undefined
 }
 
-/** What stands under “urgent” and what comes next, as it is read aloud. */
+/** Returns a function that builds the read-aloud text for the "urgent" and "next" sections. */
 function useSpoken(): (of: {
   pressing: readonly Row[]
   turns: readonly MyTurn[]
@@ -168,7 +168,7 @@ function useSpoken(): (of: {
   }
 }
 
-/** What I owe and am owed: first what is to be done now, then what comes. */
+/** Shows urgent items first, then upcoming gatherings. */
 function Tasks() {
   const t = useT()
   const elder = useLargeText()
@@ -246,7 +246,7 @@ function Tasks() {
   )
 }
 
-/** Gatherings not yet over that concern me: my own, and those of the branch I look after; soonest first. */
+/** Returns the unfinished gatherings that the user attends or manages, earliest first. */
 function concerning(mine: readonly MyGathering[], branch: readonly Listed[], now: string): Omit<Row, 'act'>[] {
   const own = new Map(mine.map((row) => [row.id, row.my]))
   const recent = mine.filter((row) => dayOf(new Date(row.plannedStart)) >= addDays(now, -backDays))
@@ -257,7 +257,7 @@ function concerning(mine: readonly MyGathering[], branch: readonly Listed[], now
     .map((row) => ({ row, my: own.get(row.id) ?? null }))
 }
 
-/** The shortest way to the one thing to do; `now` when it should not wait. */
+/** The main action for a gathering. `now` marks it as urgent. */
 interface Act {
   name: 'roll' | 'lookConfirm' | 'look' | 'notify' | 'start' | 'signIn' | 'leave'
   href: string
@@ -278,13 +278,13 @@ function officeAct(row: Listed): Act | undefined {
 function memberAct(row: GatheringRow, my: MyGathering['my']): Act | undefined {
   if (my === null || isPresent(my.state) || my.state === 'LEAVE') return undefined
   if (row.state === 'IN_PROGRESS') return { name: 'signIn', href: `${pathOf(row)}/sign-in`, now: true }
-  // Whoever is exempted need not ask for leave.
+  // Members with a long-term exemption do not need to request leave.
   return isPossible('leave', row.state) && my.state !== 'EXCUSED_LONG_TERM'
     ? { name: 'leave', href: `${pathOf(row)}/leave`, now: false }
     : undefined
 }
 
-/** What waits for somebody who is in no branch. */
+/** Pending tasks of a user who belongs to no branch. */
 function DeskTurns() {
   const t = useT()
   const turns = useMyTurns()
@@ -299,7 +299,7 @@ function DeskTurns() {
   )
 }
 
-/** Posts of an office have their work on the console. */
+/** Points users with an office post to the console, where their work is. */
 function Desk() {
   const t = useT()
   return (
@@ -312,7 +312,7 @@ function Desk() {
   )
 }
 
-/** Plain facts about me: no rings, no streaks, no comparison. */
+/** Shows the user's attendance, study and notices. By design it has no progress rings, streaks or comparisons. */
 function Facts() {
   const t = useT()
   const { me, post } = useSession()

@@ -1,4 +1,6 @@
-/** Reports on the first page, signed in or not; fetched only by a phone that has some, or that works on them. */
+/**
+ * Resident reports on the home page, with or without sign-in. The code loads only if the device stores reports or the user handles them.
+ */
 import { lazy, Suspense } from 'react'
 import { loadLocal } from '../../shared/device.ts'
 

@@ -1,4 +1,4 @@
-/** The first page of whoever is in no branch and no office: what they have asked for, and what people ask for most. */
+/** Home page content for a user with no branch and no post: their own cases and common services. */
 import { getMyAdmission } from '#contract/membership/admission'
 import { listMyCases } from '#contract/core/cases'
 import { listProcedures } from '#contract/core/procedures'
@@ -15,7 +15,7 @@ export function Resident() {
   const localize = useLocalize()
   const language = useLanguage()
   const open = useOperation(listMyCases, {}).data?.items.slice(0, mostShown) ?? []
-  // Whoever wants to join signs in as a resident until they are admitted.
+  // An applicant for party membership signs in as a resident until admitted.
   const way = useOperation(getMyAdmission, {}).data
   const procedures =
     useOperation(listProcedures, {})

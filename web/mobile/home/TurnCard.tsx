@@ -1,4 +1,4 @@
-/** One thing that waits for me, with the button that does it. */
+/** One pending task with its action button. */
 import { useT } from '../../shared/i18n.ts'
 import { useSession } from '../../shared/session.tsx'
 import { TurnTitle } from '../../shared/TurnTitle.tsx'

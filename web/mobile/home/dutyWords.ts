@@ -1,4 +1,4 @@
-/** What a duty says on the home page, for the eye and for the ear. */
+/** Formats a duty for the home page. The same text is displayed and read aloud. */
 import { dutyName } from '../../shared/party-life/duties/ruleName.ts'
 import { type Duty, isReview, type wayOf } from '../../shared/party-life/duties/duties.ts'
 import type { Language, useLocalize, useT } from '../../shared/i18n.ts'

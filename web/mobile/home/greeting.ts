@@ -1,4 +1,7 @@
-/** The greeting of the hour, as people say it. @param hour 0–23 */
+/**
+ * Returns the customary greeting for the time of day.
+ * @param hour 0–23
+ */
 export function greetingAt(hour: number): 'morning' | 'noon' | 'afternoon' | 'evening' {
   if (hour >= 5 && hour < 11) return 'morning'
   if (hour >= 11 && hour < 14) return 'noon'

@@ -1,4 +1,4 @@
-/** What waits for me, on my own phone: it alone knows that I voted on paper, and what I did on it that came back. */
+/** The user's pending tasks, adjusted with data that only this device has: paper votes and rejected offline commands. */
 import { useLocalize, useT } from '../../shared/i18n.ts'
 import { useSync } from '../../shared/offline/useSync.ts'
 import { holdPlace } from '../../shared/focus.ts'
@@ -8,11 +8,11 @@ import { aboutAct } from '../portal/sync/aboutAct.ts'
 import { holdsWords, pageOf } from '../portal/sync/kinds.ts'
 
 export interface MyTurn extends Turn {
-  /** Says to this phone alone that I voted on paper: nobody else is to know who has voted how. */
+  /** Records that the user voted on paper. Stored only on this device, because the voting method must stay secret. */
   onPaper?: () => void
 }
 
-/** The home shows from the records which of them wait for whoever runs the branch. */
+/** Task kinds to leave out, because the home page derives them from the gatherings. */
 const fromRecords = ['meetings.toConfirm']
 
 export function useMyTurns(): MyTurn[] {
@@ -28,7 +28,7 @@ export function useMyTurns(): MyTurn[] {
   return [...useCameBack(), ...turns]
 }
 
-/** What was done here and refused by the platform: named by what it was, with the way to its form. */
+/** Returns a task for each offline command that the server rejected, with a link to its form. */
 function useCameBack(): MyTurn[] {
   const localize = useLocalize()
   const t = useT()

@@ -1,14 +1,14 @@
-/** Any of a few: words that are filled while chosen. Native checkboxes underneath, so keys and readers work. */
+/** Multi-select chips. They use native checkboxes, so keyboards and screen readers work. */
 interface ChipsProps<V extends string | number> {
   label: string
-  /** Part of a card that already has a heading: the label is read only, not seen. */
+  /** Shows the label only to screen readers, for use in a card that has its own heading. */
   quiet?: boolean
   hint?: string
-  /** The server's sentence about this field. */
+  /** The error message for this field. */
   wrong?: string | undefined
   chosen: readonly V[]
   options: readonly { value: V; name: string }[]
-  /** What is chosen now, the latest last. */
+  /** Receives the selected values in the order of selection. */
   onChange: (chosen: V[]) => void
 }
 

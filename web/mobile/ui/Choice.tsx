@@ -1,16 +1,16 @@
-/** One of a few: a row of words, the chosen one filled. Native radio buttons underneath, so keys and readers work. */
+/** Single-select chips. They use native radio buttons, so keyboards and screen readers work. */
 import { useId } from 'react'
 
 interface ChoiceProps<V extends string> {
   label: string
-  /** Is the label read only, not seen? */
+  /** Shows the label only to screen readers. */
   quiet?: boolean
   value: V
   options: readonly { value: V; name: string }[]
   onChange: (value: V) => void
 }
 
-/** More than a third of a phone's width holds; a character is as wide as two letters. */
+/** True if the label is wider than a third of a phone screen. A Chinese character counts as two letters. */
 const isLong = ({ name }: { name: string }) => name.replaceAll(/\p{Script=Han}/gu, '..').length > 10
 
 export function Choice<V extends string>({ label, quiet = false, value, options, onChange }: ChoiceProps<V>) {

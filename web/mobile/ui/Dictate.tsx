@@ -1,9 +1,11 @@
-/** Dictation by the phone's own speech input, where there is one: what is said is added to the text and can be corrected there. */
+/**
+ * Dictation button, shown if the browser has speech recognition. Recognised text is appended to the field, where the user can correct it.
+ */
 import { useEffect, useRef, useState } from 'react'
 import { useLanguage, useT } from '../../shared/i18n.ts'
 import { Icon } from './Icon.tsx'
 
-/** What browsers offer under two names, as far as it is used here. */
+/** The parts of `SpeechRecognition` (or `webkitSpeechRecognition`) that this file uses. */
 interface Recogniser extends EventTarget {
   lang: string
   continuous: boolean

@@ -1,4 +1,4 @@
-/** Plain facts: what, and its value, and where one goes to change it. Those without a value are not shown. */
+/** List of labels and values, each with an optional edit button. Rows without a value are hidden. */
 import type { ReactNode } from 'react'
 import { useT } from '../../shared/i18n.ts'
 import { linked } from '../../shared/linked.tsx'

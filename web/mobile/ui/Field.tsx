@@ -1,12 +1,12 @@
-/** One question with its answer: label above, why it is asked or what is wrong below. */
+/** Form field layout: label above the control, hint or error below. */
 import { useId, type ReactNode } from 'react'
 
 interface FieldProps {
   label: string
   hint?: ReactNode
-  /** The server's sentence about this field. */
+  /** The error message for this field. */
   wrong?: string | undefined
-  /** Draws the control with these attributes. */
+  /** Renders the control with these attributes. */
   children: (attributes: { id: string; 'aria-invalid': boolean; 'aria-describedby': string | undefined }) => ReactNode
 }
 

@@ -1,4 +1,4 @@
-/** One thing among many: typed, found, chosen; what was chosen can be changed. */
+/** Search-and-select field. After a selection it shows the name and a button to change it. */
 import { useT } from '../../shared/i18n.ts'
 import { Field } from './Field.tsx'
 
@@ -6,15 +6,15 @@ interface FinderProps {
   label: string
   hint?: string | undefined
   wrong?: string | undefined
-  /** What was chosen, by its name. */
+  /** The name of the selected item. */
   chosen: string | undefined
-  /** Another one. */
+  /** Called when the user wants to select a different item. */
   onOther: () => void
   typed: string
   onType: (typed: string) => void
   /** Shown when the search finds nothing. */
   emptyText?: string | undefined
-  /** Nothing while it is not known. */
+  /** Search results; undefined until they have loaded. */
   finds: readonly { key: string; name: string; note: string; onChoose: () => void }[] | undefined
 }
 

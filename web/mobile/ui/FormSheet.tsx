@@ -1,4 +1,4 @@
-/** A few questions in a sheet and the button that sends them; it closes once they are taken or safe on this phone. */
+/** Bottom sheet with a short form. Closes once the server has accepted the submission or it is queued offline. */
 import type { ReactNode } from 'react'
 import type { Problem } from '../../shared/client.ts'
 import { useT } from '../../shared/i18n.ts'
@@ -10,25 +10,25 @@ import { ErrorMessage } from './Wrong.tsx'
 interface FormSheetProps<Value> {
   title: string
   act: string
-  /** It cannot be taken back. */
+  /** Styles the button for an action that cannot be undone. */
   danger?: boolean
   ready?: boolean
   busy: boolean
   problem: Problem | null
   asks?: Questions<Value>
   answers?: Answers<Value>
-  /** Fields among the children that say themselves what is wrong with them. */
+  /** Error paths of fields in `children`, which display their own errors. */
   fields?: readonly string[]
   onSend: () => Promise<unknown>
   onClose: () => void
-  /** Stands above the questions. */
+  /** Rendered above the fields. */
   children?: ReactNode
 }
 
 export function FormSheet<Value extends object>(props: FormSheetProps<Value>) {
   const { title, act, danger = false, ready = true, busy, problem, asks = {}, answers, fields = [], onSend, onClose, children } = props
   const t = useT()
-  // What waits for another person has not been refused.
+  // A pending approval is not an error.
   if (problem?.code === 'AGREEMENT_NEEDED') {
     return (
       <BottomSheet title={title} onClose={onClose}>

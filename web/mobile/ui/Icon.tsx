@@ -1,4 +1,4 @@
-/** The outline icons of the phone, one set: 24 × 24, one stroke, decoration only. The words beside them carry the meaning. */
+/** SVG paths of the app's 24 × 24 outline icons. Icons are decorative; the text beside them gives the meaning. */
 const paths = {
   home: 'M4 11.2 12 4.5l8 6.7V20h-5.2v-5.4H9.2V20H4z',
   people:

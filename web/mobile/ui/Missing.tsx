@@ -1,4 +1,4 @@
-/** An address that leads nowhere. */
+/** Page for unknown URLs. */
 import { Link } from 'wouter'
 import { useT } from '../../shared/i18n.ts'
 import { Empty } from '../../shared/states.tsx'

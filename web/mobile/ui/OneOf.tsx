@@ -1,9 +1,9 @@
-/** One of many: a list that the phone shows its own way. */
+/** A native select, for long option lists. */
 interface OneOfProps<V extends string> {
   id: string
   'aria-invalid': boolean
   'aria-describedby': string | undefined
-  /** What stands there while nothing is chosen, which is ''; without it something always is. */
+  /** Label of the empty option (value ''). If omitted, there is no empty option. */
   none?: string
   value: V
   options: readonly { value: V; name: string }[]

@@ -1,4 +1,4 @@
-/** The frame of every page: a bar with the way back and the title, the content, and what stands at the thumb. */
+/** Page layout: a header with back button and title, the content, and a footer or tab bar. */
 import { useEffect, useRef, type MouseEvent, type ReactNode } from 'react'
 import { Link, useLocation } from 'wouter'
 import { isKiosk } from '../../shared/device.ts'
@@ -8,16 +8,16 @@ import { Tabs } from './Tabs.tsx'
 
 interface PageProps {
   title: string
-  /** Where “back” leads when this page was opened from outside, for example by a link. Pages of the tabs have none. */
+  /** Target of the back button if the app has no history, for example after following an external link. Omit it on tab pages. */
   back?: string
-  /** Beside the title. */
+  /** Rendered beside the title. */
   aside?: ReactNode
-  /** Fixed at the lower edge, under the thumb: the one thing to do here. */
+  /** Fixed footer for the page's main action. */
   foot?: ReactNode
   children: ReactNode
 }
 
-/** Steps taken since the app was opened; at none there is nothing to go back to. The router tells of each step by these events. */
+/** The number of navigations that "back" can undo. The router reports them with the events below. */
 let steps = 0
 window.addEventListener('pushState', () => {
   steps += 1
@@ -26,7 +26,7 @@ window.addEventListener('popstate', () => {
   steps = Math.max(0, steps - 1)
 })
 
-/** The address whose page was shown last. */
+/** The path of the last rendered page. */
 let last = window.location.pathname
 
 export function Page({ title, back, aside, foot, children }: PageProps) {
@@ -34,7 +34,7 @@ export function Page({ title, back, aside, foot, children }: PageProps) {
   const [, navigate] = useLocation()
   const heading = useRef<HTMLHeadingElement>(null)
   useEffect(() => {
-    // A page may be drawn again at its own address (it was loading): that is no step on the way.
+    // A remount at the same path (after loading) is not a navigation.
     if (last === window.location.pathname) return
     last = window.location.pathname
     window.scrollTo(0, 0)
@@ -46,7 +46,7 @@ export function Page({ title, back, aside, foot, children }: PageProps) {
 
   function goBack(event: MouseEvent) {
     event.preventDefault()
-    // What was opened from outside is left behind: “back” from the page above would lead here again, and so on for ever.
+    // Replace the entry page in the history. Otherwise "back" on the parent page would return here in an endless loop.
     if (steps === 0 && back !== undefined) navigate(back, { replace: true })
     else window.history.back()
   }

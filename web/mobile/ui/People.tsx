@@ -1,11 +1,11 @@
-/** One of several people: those on a roster, those of a branch. */
+/** Selects one member from a roster or branch. */
 import { OneOf } from './OneOf.tsx'
 
 interface PeopleProps {
   id: string
   'aria-invalid': boolean
   'aria-describedby': string | undefined
-  /** What stands there while nobody is chosen; without it somebody always is. */
+  /** Label of the empty option. If omitted, there is no empty option. */
   none?: string
   people: readonly { memberId: string; name: string }[]
   value: string

@@ -1,4 +1,4 @@
 import { type PlaceLinkProps, PlaceLinkTo } from '../../shared/PlaceLink.tsx'
 
-/** What is done at a desk opens the office face, which the phone shows too. */
+/** Link that uses the router for mobile pages, and a full page load for the console, which also works on phones. */
 export const PlaceLink = (link: PlaceLinkProps) => <PlaceLinkTo {...link} path={link.href.startsWith('/console') ? null : link.href} />

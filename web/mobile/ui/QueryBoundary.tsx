@@ -1,4 +1,4 @@
-/** What waits for one answer: loading, not reached, there. */
+/** Renders a query's loading state, error or data. */
 import type { ReactNode } from 'react'
 import type { Problem } from '../../shared/client.ts'
 import { Failed, Loading } from '../../shared/states.tsx'

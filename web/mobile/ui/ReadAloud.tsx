@@ -1,4 +1,4 @@
-/** Reads a text aloud; not shown where the device has no voice. */
+/** Text-to-speech button. Hidden if the device has no speech synthesis. */
 import { useT } from '../../shared/i18n.ts'
 import { useReading } from '../../shared/readAloud.ts'
 import { Icon } from './Icon.tsx'

@@ -1,9 +1,9 @@
-/** Rows that lead somewhere, each with its name and perhaps a line of what is there. */
+/** List of links, each with a name and an optional note. */
 import { Link } from 'wouter'
 import { Icon } from './Icon.tsx'
 
 interface RowsProps {
-  /** What they have in common, where that has to be said. */
+  /** The list's accessible name. */
   label?: string
   rows: readonly { href: string; name: string; note?: string | undefined }[]
 }

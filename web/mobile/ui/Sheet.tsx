@@ -1,4 +1,4 @@
-/** A sheet from the lower edge, above the page: the browser's own dialog, so that focus stays in it and Esc closes it. */
+/** Modal bottom sheet. Uses the native `<dialog>`, which traps focus and closes on Esc. */
 import { useId, useLayoutEffect, useRef, type ReactNode } from 'react'
 import { useT } from '../../shared/i18n.ts'
 import { Icon } from './Icon.tsx'
@@ -13,7 +13,7 @@ export function BottomSheet({ title, onClose, children }: SheetProps) {
   const t = useT()
   const name = useId()
   const dialog = useRef<HTMLDialogElement>(null)
-  // Closed while it is still on the page: then the browser gives the focus back to what opened it.
+  // Close the dialog before it leaves the DOM, so that the browser returns focus to the opener.
   useLayoutEffect(() => {
     const shown = dialog.current
     if (shown !== null && !shown.open) shown.showModal()

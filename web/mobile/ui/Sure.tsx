@@ -1,4 +1,4 @@
-/** Asks once more before what nobody can take back, and says what follows. */
+/** Confirmation sheet for an irreversible action. `children` explains the effect; `act` and `back` label the buttons. */
 import type { ReactNode } from 'react'
 import type { Problem } from '../../shared/client.ts'
 import { BottomSheet } from './Sheet.tsx'

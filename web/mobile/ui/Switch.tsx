@@ -1,4 +1,4 @@
-/** On or off, at once: the words on the left, the switch under the thumb. */
+/** Labelled toggle switch whose change applies immediately. */
 interface SwitchProps {
   name: string
   hint?: string

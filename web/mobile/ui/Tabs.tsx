@@ -1,4 +1,4 @@
-/** The tabs at the lower edge: 今天, 办事, the work of one's post, 我. */
+/** Bottom tab bar: 今天, 办事, a tab that depends on the active post, and 我. */
 import { Link, useLocation } from 'wouter'
 import { useT } from '../../shared/i18n.ts'
 import { useSession } from '../../shared/session.tsx'

@@ -1,4 +1,4 @@
-/** “Why?”: the sentence with its arithmetic, the article it comes from, and the rule as the platform holds it. */
+/** Explains a rule's result: the calculation, the cited article, and the rule's name, scope and version. */
 import type { z } from 'zod'
 import { type Duty as DutyShape } from '#contract/party-life/duties'
 import { getRule } from '#contract/directory/provisions'
@@ -15,7 +15,7 @@ import { BottomSheet } from './Sheet.tsx'
 interface WhyProps {
   ruleId: string
   sentence: { zh: string; en: string }
-  /** When the question is about a duty: its period and its numbers. */
+  /** If the result is a duty, its period and counts are shown too. */
   duty?: z.output<typeof DutyShape>
   onClose: () => void
 }
@@ -28,7 +28,7 @@ export function Why({ ruleId, sentence, duty, onClose }: WhyProps) {
   const language = useLanguage()
   const elder = useLargeText()
   const at = useCounty()
-  // A duty is explained by the wording it was judged by.
+  // For a duty, load the rule version that was used to evaluate it.
   const request = useOperation(getRule, { params: { ruleId }, query: duty === undefined ? { at } : { version: duty.ruleVersion } })
   const scopeName = (scope: string) => {
     const known = scopes.find((each) => each === scope)

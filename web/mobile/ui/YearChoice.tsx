@@ -1,4 +1,3 @@
-/** Which year is shown. */
 import { useT } from '../../shared/i18n.ts'
 import { Choice } from './Choice.tsx'
 

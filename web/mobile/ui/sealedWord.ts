@@ -1,12 +1,15 @@
-/** What only this phone knows of whoever is signed in: kept with what it keeps sealed until they sign out, and never sent. */
+/** Private values of the signed-in user. Stored encrypted on the device until sign-out, and never sent to the server. */
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { SealedStore } from '../../shared/offline/encryptedStore.ts'
 import { useSession } from '../../shared/session.tsx'
 
-/** One after the other, so that the last one stays. */
+/** Writes run in sequence, so that the last one wins. */
 let writing = Promise.resolve()
 
-/** `value` is undefined until it is read, and null when there is none. @param name of its place in the store */
+/**
+ * Reads and writes one value. `value` is undefined while loading, and null if none is stored.
+ * @param name the storage key
+ */
 export function useSealedWord<Value>(name: string): { value: Value | null | undefined; keep: (value: Value | null) => void } {
   const { accountId } = useSession().me
   const queries = useQueryClient()
@@ -22,7 +25,7 @@ export function useSealedWord<Value>(name: string): { value: Value | null | unde
     retry: false,
   })
   return {
-    // A browser that keeps nothing still has it while the page is open.
+    // Without persistent storage, the query cache still holds the value while the page is open.
     value: asked.data ?? (asked.isPending ? undefined : null),
     keep(value) {
       queries.setQueryData(queryKey, value)

@@ -10,7 +10,7 @@ export interface MonthsProps {
   overview: Overview
 }
 
-/** Twelve months of an opened figure as bars. Fetched only when a figure is opened. */
+/** Bar chart of a figure over twelve months. Lazy-loaded when the figure's details are opened. */
 export default function Months({ figure, overview }: MonthsProps) {
   const t = useT()
   const language = useLanguage()
@@ -22,7 +22,7 @@ export default function Months({ figure, overview }: MonthsProps) {
   return <Chart shown={JSON.stringify(shown)} label={label.join('; ')} />
 }
 
-/** @param shown what the bars say, as one word, so that they are drawn again only when they say something else */
+/** @param shown the chart data as JSON, so that the chart is redrawn only when the content changes */
 function Chart({ shown, label }: { shown: string; label: string }) {
   const theme = useTheme()
   const language = useLanguage()

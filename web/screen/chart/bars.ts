@@ -1,4 +1,4 @@
-/** Bars by month, drawn as SVG that stays sharp on a wall. */
+/** Draws monthly bar charts as SVG, which stays sharp on large displays. */
 import { BarChart } from 'echarts/charts'
 import { GridComponent, LegendComponent } from 'echarts/components'
 import { init, use } from 'echarts/core'
@@ -9,19 +9,22 @@ import { themeOf } from './theme.ts'
 
 use([BarChart, GridComponent, LegendComponent, SVGRenderer])
 
-/** What the bars say: stacked where there are several, the value above each where it is one. */
+/** Chart data. Several series are stacked; a single series has a value label above each bar. */
 export interface Shown {
   months: string[]
   bars: { name: string; values: number[] }[]
 }
 
-/** 2.4万, 24K: as short as a bar is wide. */
+/** Compact formats (2.4万, 24K) that fit the width of a bar. */
 const compact = {
   zh: new Intl.NumberFormat('zh-CN', { notation: 'compact', maximumFractionDigits: 1 }),
   en: new Intl.NumberFormat('en', { notation: 'compact', maximumFractionDigits: 1 }),
 }
 
-/** Draws bars in an element, and again whenever its width changes, since letters grow with the screen. @returns how to take them away */
+/**
+ * Draws the chart, and redraws it when the width changes, because the font size scales with the screen.
+ * @returns a cleanup function
+ */
 export function drawBars(element: HTMLElement, shown: Shown, theme: Theme, language: Language): () => void {
   const draw = () => {
     const { fontSize, fontFamily } = getComputedStyle(document.documentElement)

@@ -1,10 +1,13 @@
-/** The look of the screen's charts, from the same tokens as everything else. */
+/** The chart theme, built from the shared design tokens. */
 import { dark, light, type Colours } from '../../shared/tokens.ts'
 import type { Theme } from '../../shared/appearance.ts'
 
 const colours: Record<Theme, Colours> = { light, dark }
 
-/** @param rem pixels of one rem, so that the letters of a chart grow with the screen. @param fontFamily that of the page: widths are measured with it */
+/**
+ * @param rem pixels per rem, so that chart text scales with the screen
+ * @param fontFamily the page's font, which is used to measure text
+ */
 export function themeOf(theme: Theme, rem: number, fontFamily: string) {
   const { accent, ink, ink2, ink3, late, line } = colours[theme]
   const letters = { color: ink2, fontFamily, fontSize: 1.125 * rem }

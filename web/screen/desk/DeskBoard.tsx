@@ -1,4 +1,4 @@
-/** The experts' desk on the wall of the command centre: that of the newest assessment. */
+/** Command centre dashboard of the expert sessions (专家席) for the running assessment, or else the newest one. */
 import { listAssessments } from '#contract/appraisal/assessments'
 import { getDesk } from '#contract/appraisal/panels'
 import { Desk, deskMilliseconds } from '../../shared/appraisal/assessments/panels/Desk.tsx'

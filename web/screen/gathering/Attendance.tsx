@@ -2,7 +2,7 @@ import { useT } from '../../shared/i18n.ts'
 import { attendanceOf } from './parts.ts'
 import type { GatheringRecord } from './record.ts'
 
-/** 应到 and 实到 as one bar: how many, never who. */
+/** Bar of expected (应到) and present (实到) members. Shows counts only, never names. */
 export function Attendance({ record }: { record: GatheringRecord }) {
   const t = useT()
   const parts = attendanceOf(record)

@@ -7,7 +7,7 @@ import { stateMarks } from './marks.ts'
 import { Region } from '../Region.tsx'
 import type { GatheringRecord } from './record.ts'
 
-/** A record shows what was decided and whether it was valid, never who was absent and why. */
+/** Shows a gathering's decisions and validity. Never shows the names or reasons of absent members. */
 export function Gathering({ record }: { record: GatheringRecord }) {
   return (
     <>

@@ -11,7 +11,7 @@ import { useSteering } from '../steer/useSteering.ts'
 import { useGo } from '../steer/Way.tsx'
 import { Gathering } from './Gathering.tsx'
 
-/** Even without news the record is read again, so that a silent connection never shows yesterday. */
+/** Also poll, so that a stalled event stream does not leave old data on the screen. */
 const askAgainMilliseconds = 30_000
 
 interface GatheringPageProps {
@@ -20,7 +20,7 @@ interface GatheringPageProps {
   gatheringId: string
 }
 
-/** One record at the end of the way down; it changes while it is looked at, and Esc leads back to its branch. */
+/** Live view of one gathering, the last level of the drill-down. Esc returns to its branch. */
 export function GatheringPage({ post, organisationId, gatheringId }: GatheringPageProps) {
   const go = useGo()
   const branch = useOperation(getOverview, { params: { organisationId } })

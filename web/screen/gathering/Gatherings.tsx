@@ -10,14 +10,14 @@ import { stateMarks } from './marks.ts'
 
 interface GatheringsProps {
   organisationId: string
-  /** Which of them; without a month or a day they may be of several years. */
+  /** Filters. Without a month or date, the list can span several years. */
   query: Pick<QueryIn<typeof listGatherings> & object, 'heldIn' | 'until' | 'state'>
   title: string
-  /** Names the branch in each row, for lists over more than one. */
+  /** Shows the branch name in each row, for lists that cover several branches. */
   showBranch?: boolean
 }
 
-/** Gatherings of an organisation and those below it; each row opens the record. */
+/** Lists the gatherings of an organisation and its descendants. Each row opens the record. */
 export function Gatherings({ organisationId, query, title, showBranch = false }: GatheringsProps) {
   const t = useT()
   const list = usePagedOperation(listGatherings, { params: { organisationId }, query: { ...query, limit: 20 } })

@@ -1,6 +1,6 @@
 import type { GatheringRecord } from './record.ts'
 
-/** Shapes beside the words of a state: planned, under way, waiting for the second person, done, not held. */
+/** Symbols beside the state labels: ○ planned, ◐ in progress or unconfirmed, ● done, × not held. */
 export const stateMarks: Record<GatheringRecord['state'], string> = {
   PLANNED: '○',
   NOTIFIED: '○',

@@ -30,7 +30,7 @@ export function monthAfter(month: string, steps: number): string {
   return new Date(Date.UTC(year, number - 1 + steps, 1)).toISOString().slice(0, 7)
 }
 
-/** The month we are in, in Asia/Shanghai. */
+/** Returns the current month in Asia/Shanghai. */
 export function thisMonth(now = new Date()): string {
   return new Intl.DateTimeFormat('sv-SE', { timeZone: 'Asia/Shanghai', year: 'numeric', month: '2-digit' }).format(now)
 }

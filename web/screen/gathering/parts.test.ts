@@ -18,7 +18,7 @@ const row = (state: Row['state'], expected = true): Row => ({
   confirmedAt: null,
 })
 
-test('those expected are counted by what became of it, and nobody else', () => {
+test('counts expected members by attendance state and ignores others', () => {
   const roster = [
     row('PRESENT_ONSITE'),
     row('PRESENT_ONSITE'),
@@ -34,6 +34,6 @@ test('those expected are counted by what became of it, and nobody else', () => {
   ])
 })
 
-test('before the roll-call everybody is open', () => {
+test('counts all members as open before the roll-call', () => {
   expect(attendanceOf({ roster: [row('EXPECTED'), row('EXPECTED')] })).toEqual([{ part: 'open', people: 2 }])
 })

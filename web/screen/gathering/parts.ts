@@ -1,4 +1,4 @@
-/** Those expected at a gathering, counted by what became of it. Names are left behind here. */
+/** Counts a gathering's expected members by attendance state. The result contains no names. */
 import type { GatheringRecord } from './record.ts'
 
 const parts = {
@@ -11,7 +11,7 @@ const parts = {
 
 export type Part = keyof typeof parts
 
-/** Only parts with somebody in them. */
+/** Returns the count for each category, omitting empty ones. */
 export function attendanceOf({ roster }: Pick<GatheringRecord, 'roster'>): { part: Part; people: number }[] {
   const expected = roster.filter((row) => row.expected)
   return (Object.keys(parts) as Part[])

@@ -14,15 +14,18 @@ import { Opened } from './Opened.tsx'
 import { Places } from './Places.tsx'
 import { Systems } from './Systems.tsx'
 
-/** No stream tells of a case or a report: its moment would say who sent it. The few command centres ask often, the many lobbies seldom. */
+/**
+ * Cases and reports are polled instead of streamed, because an event's timing could identify the sender. The few command centres poll
+ * often, and the many lobby screens rarely.
+ */
 const askAgainMilliseconds = { centre: 2000, lobby: 15_000 }
 
-/** 治理和服务: cases and residents' reports of one place, and of each place directly below it. */
+/** Governance dashboard (治理和服务): cases and resident reports for an area and each of its direct children. */
 export function GovernancePage({ post, organisationId }: { post: Post; organisationId: string }) {
   const go = useGo()
   const [chosen, choose] = useState(ofAll)
   const [opened, setOpened] = useState<{ at: string; figure: Figure; from: Element | null } | null>(null)
-  // What was opened belongs to the place it was opened at.
+  // The detail panel is shown only for the organisation where it was opened.
   const open = opened?.at === organisationId ? opened.figure : null
   const isCentre = post.organisationKind === 'LOCAL_COMMITTEE' || post.organisationKind === 'GOVERNMENT'
   const query = useOperation(

@@ -15,7 +15,7 @@ interface OpenedProps {
   onClose: () => void
 }
 
-/** A figure opened: what it counts, what it is made of, and the records that the reader may see. */
+/** Detail panel for a figure: its definition, its breakdown, and the records that the user may see. */
 export function Opened({ governance, figure, post, onClose }: OpenedProps) {
   const t = useT()
   const heading = useRef<HTMLHeadingElement>(null)
@@ -24,7 +24,7 @@ export function Opened({ governance, figure, post, onClose }: OpenedProps) {
   const { organisationId, area, below, opensReports } = governance
   const value = valueOf(hereOf(governance), figure) ?? null
   const own = ownPart(governance, figure)
-  // A list is read anew when its number moves.
+  // The count is the key, so that the list reloads when the count changes.
   const records = isOfReports(figure) ? (
     opensReports && value ? (
       <ReportRecords key={value} organisationId={post.organisationId} area={area?.code} view={figure.measure} />
@@ -51,7 +51,7 @@ export function Opened({ governance, figure, post, onClose }: OpenedProps) {
   )
 }
 
-/** How many of the cases lie in the reader's own tree. */
+/** Returns the number of cases in the user's own organisation tree. */
 const ownPart = ({ own }: Governance, figure: Figure) => valueOf({ systems: own, reports: null }, figure) ?? 0
 
 function About({ governance, figure, post }: Omit<OpenedProps, 'onClose'>) {

@@ -21,7 +21,7 @@ import {
 } from './lines.ts'
 import { useLineName } from './useLineName.ts'
 
-/** One line of figures for each place directly below, in the order of their areas: tiles while they fit, else rows. */
+/** Shows the selected line's figures for each child area, in area order. Uses tiles if they fit, otherwise a table. */
 export function Places({ governance, line }: { governance: Governance; line: string }) {
   const t = useT()
   const nameOf = useLineName(governance)
@@ -63,7 +63,7 @@ export function Places({ governance, line }: { governance: Governance; line: str
   )
 }
 
-/** What is in hand, and what of it is late; beside all cases, the reports too. Its shade says only whether there is anything. */
+/** Tile with the open and overdue counts. The all-cases view adds reports. The shade shows only whether there is any activity. */
 function Tile({ child, place, line, size }: { child: Child; place: Place | undefined; line: string; size: CSSProperties }) {
   const t = useT()
   const open = valueOf(child, { line, measure: 'open' })
@@ -98,11 +98,11 @@ function Tile({ child, place, line, size }: { child: Child; place: Place | undef
 interface PlaceRowsProps {
   below: readonly Child[]
   figures: readonly Figure[]
-  /** What the places below leave of the one figure: it was received here. */
+  /** The part of the figure that was received at this level and not in a child area. */
   rest?: number
 }
 
-/** There is no order by value, so nobody is ranked. */
+/** Table of child areas. By design it is not sorted by value, so that it is not a ranking. */
 export function PlaceRows({ below, figures, rest = 0 }: PlaceRowsProps) {
   const t = useT()
   return (

@@ -1,4 +1,4 @@
-/** What a figure counted, as a wall may show it: of what kind each is and where it stands, without names, words or places. */
+/** Lists the records behind a figure. The screen is public, so it shows only date, type and status, without names, text or locations. */
 import type { UseInfiniteQueryResult } from '@tanstack/react-query'
 import { listCases } from '#contract/core/cases'
 import { listReports } from '#contract/public-services/dispatch'

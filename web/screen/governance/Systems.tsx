@@ -17,14 +17,14 @@ import { useLineName } from './useLineName.ts'
 
 interface SystemsProps {
   governance: Governance
-  /** The line that the places show. */
+  /** The line that the map currently shows. */
   line: string
   open: Figure | null
   onLine: (line: string) => void
   onOpen: (figure: Figure) => void
 }
 
-/** Reports, then all cases and each system. A name puts its line on the map; a number opens. */
+/** Tables of figures for reports, all cases and each system. A row name selects that line for the map; a number opens its details. */
 export function Systems({ governance, line: chosen, open, onLine, onOpen }: SystemsProps) {
   const t = useT()
   const nameOf = useLineName(governance)

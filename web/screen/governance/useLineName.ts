@@ -1,7 +1,7 @@
 import { useT } from '../../shared/i18n.ts'
 import { type Governance, ofReports } from './lines.ts'
 
-/** What a line of figures is called. */
+/** Returns a function that gives a line's display name. */
 export function useLineName({ systems }: Pick<Governance, 'systems'>): (line: string) => string {
   const t = useT()
   return (line) =>

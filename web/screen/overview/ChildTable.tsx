@@ -6,12 +6,12 @@ import type { Overview } from './figures.ts'
 
 interface ChildTableProps {
   below: Overview['children']
-  /** It is about the running month: how many members there were in another one is not kept. */
+  /** True for the current month. Member counts of other months are not stored. */
   now: boolean
   moved: ReadonlySet<string>
 }
 
-/** Many organisations as dense rows, in the order of their areas; there is no order by value, so nobody is ranked. */
+/** Compact table of organisations in area order. By design it is not sorted by value, so that it is not a ranking. */
 export function ChildTable({ below, now, moved }: ChildTableProps) {
   const t = useT()
   return (

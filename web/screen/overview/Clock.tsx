@@ -8,10 +8,10 @@ const days = {
 }
 const time = new Intl.DateTimeFormat('sv-SE', { ...zone, timeStyle: 'medium' })
 
-/** 10:02:31 in Asia/Shanghai. */
+/** Formats a time as 10:02:31, in Asia/Shanghai. */
 export const timeOfDay = (moment: Date): string => time.format(moment)
 
-/** Now, renewed at every full second; a screen left alone for days stays exact. */
+/** Returns the current time, updated on each full second, so that it does not drift over days. */
 export function useSeconds(): Date {
   const [now, setNow] = useState(() => new Date())
   useEffect(() => {

@@ -11,7 +11,9 @@ interface CountersProps {
   onOpen: (opening: Opening) => void
 }
 
-/** How are we: the three figures of the month, each beside where it stood on the same day of last month, and twelve months as a small line. Each opens. */
+/**
+ * The three monthly figures, each with its value on the same day last month and a twelve-month sparkline. Selecting one opens its details.
+ */
 export function Counters({ overview, open, onOpen }: CountersProps) {
   const t = useT()
   const month = monthName(overview.month, useLanguage())
@@ -48,7 +50,7 @@ function countersOf({ measures }: Overview) {
   ] as const
 }
 
-/** 57 % on the 18th says nothing by itself. */
+/** Shows the value on the same day last month, because a mid-month figure means little without a comparison. */
 function Before({ figure, overview: { sameDay } }: { figure: Figure; overview: Overview }) {
   const t = useT()
   if (sameDay === null) return null
@@ -75,7 +77,7 @@ function Note({ figure, measures }: { figure: Figure; measures: Overview['measur
   return note === '' ? null : <span className="counter-note">{note}</span>
 }
 
-/** Met, still to do and missed as one bar; the note beside it says the same in words. */
+/** Bar of met, open and missed duties. The note beside it gives the same numbers as text. */
 function DutyBar({ measures: { dutiesMet, dutiesDue, dutiesMissed } }: { measures: Overview['measures'] }) {
   if (dutiesMet + dutiesDue + dutiesMissed === 0) return null
   return (

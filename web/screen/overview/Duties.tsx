@@ -9,14 +9,14 @@ import { Way } from '../steer/Way.tsx'
 
 interface DutiesProps {
   organisationId: string
-  /** Which of them. */
+  /** Filters for the list. */
   query: QueryIn<typeof listDuties> & object
 }
 
-/** Shapes beside the colours: done, to do, missed. */
+/** Symbols for met, open and missed duties, so that the state does not depend on colour. */
 const marks = { NOT_APPLICABLE: '', UPCOMING: '○', DUE_SOON: '◐', MET: '●', MET_LATE_ENTRY: '●', MISSED: '▲', EXEMPT: '' } as const
 
-/** What the rules ask for, each with what is on record, its sentence and its article. */
+/** Lists duties with their state, explanation and cited article. */
 export function Duties({ organisationId, query }: DutiesProps) {
   const t = useT()
   const localize = useLocalize()
@@ -27,7 +27,7 @@ export function Duties({ organisationId, query }: DutiesProps) {
   })
   if (list.data === undefined) return list.error ? <Failed problem={list.error} retry={() => void list.refetch()} /> : <Loading />
   const all = list.data.items
-  // What does not apply is told last.
+  // Duties that do not apply come last.
   const items = [...all.filter(({ state }) => state !== 'NOT_APPLICABLE'), ...all.filter(({ state }) => state === 'NOT_APPLICABLE')]
   return (
     <Region className="rows duties" label={t('screen.duties.title')}>

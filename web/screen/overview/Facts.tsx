@@ -10,7 +10,7 @@ interface FactsProps {
   onOpen: (opening: Opening) => void
 }
 
-/** One line of plain facts: what today has brought, and how large this part of the tree is. Each opens. */
+/** Summary row with today's activity and the size of the organisation. Selecting a figure opens its details. */
 export function Facts({ overview, open, onOpen }: FactsProps) {
   const t = useT()
   const { begun, signIns, branches, members, floating } = overview.measures

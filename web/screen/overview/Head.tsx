@@ -9,25 +9,25 @@ export interface Place {
 }
 
 export interface Freshness {
-  /** Milliseconds since 1970 of the last good answer. */
+  /** Time of the last successful response, in epoch milliseconds. */
   at: number
-  /** How far the counters were behind then. */
+  /** The projection lag at that time. */
   lagMilliseconds: number
-  /** The last question was not answered. */
+  /** True if the last request failed. */
   broken: boolean
 }
 
 interface HeadProps {
-  /** From the top of what this post may see down to the organisation shown. */
+  /** Breadcrumbs from the highest organisation that the post may see to the displayed one. */
   trail: Place[]
-  /** The record below the organisation, when one is open. */
+  /** The open record, if any. */
   leaf?: Place | undefined
-  /** Null before the first answer. */
+  /** Null before the first response. */
   freshness: Freshness | null
   children?: ReactNode
 }
 
-/** Where we are, what time it is and how old the data are. */
+/** Page header with breadcrumbs, clock and data age. */
 export function Head({ trail, leaf, freshness, children }: HeadProps) {
   const t = useT()
   const heading = useRef<HTMLHeadingElement>(null)

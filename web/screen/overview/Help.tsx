@@ -1,4 +1,4 @@
-/** 哪里要帮一把: the few places below that have waited longest, each with the reason and what one can do. */
+/** Lists the subordinate organisations whose duties are overdue the longest (哪里要帮一把), each with the duty and a suggested action. */
 import { listToHelp } from '#contract/party-life/duties'
 import { useLocalize, useT } from '../../shared/i18n.ts'
 import { periodInYear } from '../../shared/period.ts'

@@ -8,10 +8,10 @@ import { Way } from '../steer/Way.tsx'
 
 export type Happening = z.output<typeof HappeningShape>
 
-/** How long the first line says that it has just come. */
+/** How long a new item stays highlighted. */
 const newMilliseconds = 4000
 
-/** 刚刚: what just happened within this organisation, newest first; each line opens its record. */
+/** Activity feed (刚刚) of this organisation, newest first. Each item opens its record. */
 export function Just({ happenings, within }: { happenings: Happening[]; within: string }) {
   const t = useT()
   const localize = useLocalize()
@@ -41,13 +41,13 @@ export function Just({ happenings, within }: { happenings: Happening[]; within: 
   )
 }
 
-/** 10:02 today, 11-24 on another day. */
+/** Formats a time today as 10:02, and another day as 11-24. */
 function whenOf(at: string, language: Language): string {
   const day = dayOf(new Date(at))
   return day === dayOf(new Date()) ? showTime(at, language) : day.slice(5)
 }
 
-/** The first steps from the organisation shown, which everybody can see, down to where it happened. */
+/** Returns the first three names on the path from the displayed organisation (excluded) down to the event. */
 function pathBelow(trail: string, within: string): string {
   const names = trail.split(separator)
   return names
@@ -56,16 +56,16 @@ function pathBelow(trail: string, within: string): string {
     .join(separator)
 }
 
-/** Between the names of a trail. */
+/** Separates the names in a trail. */
 const separator = ' › '
 
-/** The id of a line that came while the page was open, for a moment. */
+/** Briefly returns the ID of an item that arrived while the page was open. */
 function useNewest(first: string | undefined): string | undefined {
   const before = useRef(first)
   const [newest, setNewest] = useState<string>()
   useEffect(() => {
     if (first === before.current) return
-    // The first answer is not news.
+    // Do not highlight on the first load.
     if (before.current !== undefined) setNewest(first)
     before.current = first
   }, [first])

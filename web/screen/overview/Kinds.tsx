@@ -4,7 +4,7 @@ import { count } from './figures.ts'
 import { Region } from '../Region.tsx'
 import type { Measures } from './figures.ts'
 
-/** The gatherings of the month by kind; one gathering may hold several, so the kinds may add up to more. */
+/** The month's gatherings by kind. A gathering can have several kinds, so the sum may exceed the total. */
 export function Kinds({ measures }: { measures: Measures }) {
   const t = useT()
   const most = Math.max(1, ...segmentKinds.map((kind) => measures[`held.${kind}`]))

@@ -1,18 +1,18 @@
 interface LineProps {
-  /** Oldest first; null where there was nothing to count. */
+  /** Oldest first; null for a month without data. */
   values: (number | null)[]
-  /** The value at the upper edge. */
+  /** The maximum of the y axis. */
   most: number
-  /** The last month is not over yet: its stretch is dashed. */
+  /** True if the last month is incomplete. Its segment is then dashed. */
   unfinished: boolean
-  /** What the line says, for those who do not see it. */
+  /** Text alternative for screen readers. */
   label: string
 }
 
 const width = 110
 const height = 40
 
-/** Twelve months as a small line from zero up, without axes; the last point is marked. It takes its colour from the text around it. */
+/** Twelve-month sparkline with a zero baseline, no axes and a dot on the last point. Inherits the text colour. */
 export function Line({ values, most, unfinished, label }: LineProps) {
   const points = values.flatMap((value, index) =>
     value === null ? [] : [{ x: placeOf(index, values.length), y: height - (value / most) * height }],

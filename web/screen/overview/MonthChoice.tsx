@@ -3,11 +3,11 @@ import { monthAfter, monthName, thisMonth } from '../gathering/month.ts'
 
 interface MonthChoiceProps {
   month: string
-  /** Undefined means the month we are in, whichever that is by then. */
+  /** Undefined selects the current month, and follows it when the month changes. */
   onMonth: (month: string | undefined) => void
 }
 
-/** Back and forth by one month; the current month stays live. */
+/** Previous and next month buttons. The current month updates live. */
 export function MonthChoice({ month, onMonth }: MonthChoiceProps) {
   const t = useT()
   const language = useLanguage()

@@ -14,7 +14,7 @@ import { Region } from '../Region.tsx'
 import type { Opening } from './openings.ts'
 import { Rules } from './Rules.tsx'
 
-/** Charts come when a figure is opened; should they not come, the words and rows are there without them. */
+/** The chart is lazy-loaded. If it fails to load, the panel works without it. */
 const Months = lazy<ComponentType<MonthsProps>>(() => import('../chart/Months.tsx').catch(() => ({ default: () => null })))
 
 interface OpeningPanelProps {
@@ -23,7 +23,7 @@ interface OpeningPanelProps {
   onClose: () => void
 }
 
-/** A figure opened: what it is, how it is computed, where it comes from, how fresh it is, and the rows it is made of. */
+/** Detail panel for a figure: definition, calculation, source, data age and breakdown. */
 export function OpeningPanel({ opening, overview, onClose }: OpeningPanelProps) {
   const t = useT()
   const heading = useRef<HTMLHeadingElement>(null)
@@ -86,10 +86,10 @@ function About({ opening, overview }: Omit<OpeningPanelProps, 'onClose'>) {
   )
 }
 
-/** The records a figure is made of, as its measure lists them. Members are counted, never listed. */
+/** Lists the records behind a figure, using its measure's query. Members are only counted, never listed. */
 function Records({ opening, overview: { organisationId, month, asOf } }: Omit<OpeningPanelProps, 'onClose'>) {
   const t = useT()
-  // Met, still to do and missed together, as the share counts them.
+  // `ASKED` selects met, open and missed duties, which matches the percentage's denominator.
   if (opening === 'duties') return <Duties organisationId={organisationId} query={{ endsIn: month, state: 'ASKED', reach: 'below' }} />
   if (!isMonthly(opening) && !isToday(opening)) return null
   const { query } = defined[isToday(opening) ? 'begun' : 'gatherings'].lists({ organisationId, month, day: dayOf(new Date(asOf.at)) })

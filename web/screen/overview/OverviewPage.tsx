@@ -32,7 +32,7 @@ import { useHappenings } from './useHappenings.ts'
 import { useLive } from './useLive.ts'
 import { useMoved } from './useMoved.ts'
 
-/** Even without news the screen asks again, so that a silent connection never shows yesterday. */
+/** Also poll, so that a stalled event stream does not leave old data on the screen. */
 const askAgainMilliseconds = 15_000
 
 interface OverviewPageProps {
@@ -40,14 +40,14 @@ interface OverviewPageProps {
   organisationId: string
 }
 
-/** One organisation and everything below it, live: tiles, counters, what just happened, and the way down. */
+/** Live dashboard for an organisation and its descendants: tiles, counters, activity feed and drill-down links. */
 export function OverviewPage({ post, organisationId }: OverviewPageProps) {
   const go = useGo()
   const queries = useQueryClient()
   const [month, setMonth] = useState<string>()
   const [figure, setFigure] = useState<Figure>('duties')
   const [opened, setOpened] = useState<{ at: string; opening: Opening } | null>(null)
-  // What was opened belongs to the organisation it was opened at.
+  // The detail panel is shown only for the organisation where it was opened.
   const opening = opened?.at === organisationId ? opened.opening : null
   const query = useOperation(
     getOverview,
@@ -69,7 +69,7 @@ export function OverviewPage({ post, organisationId }: OverviewPageProps) {
   const trail = trailOf(post, organisationId, overview)
   const open = (to: Opening) => {
     setOpened(to === opening ? null : { at: organisationId, opening: to })
-    // Members and branches are those of today, and so are their parts.
+    // Member and branch counts exist only for today, so switch to the current month.
     if (!isMonthly(to)) setMonth(undefined)
   }
   useSteering(() => (opening === null ? goUp(trail, go) : setOpened(null)))
@@ -118,7 +118,7 @@ interface BelowProps {
   moved: ReadonlySet<string>
 }
 
-/** What lies below: tiles while they fit, rows when there are many or when they are branches; at a branch, its gatherings and duties. */
+/** Shows child organisations as tiles, or as a table if they are many or all branches. For a branch, shows its gatherings and duties. */
 function Below({ overview, figure, onFigure, moved }: BelowProps) {
   const t = useT()
   const { children, organisationId, month, name } = overview

@@ -7,7 +7,7 @@ import { monthEnd } from '../gathering/month.ts'
 import { Region } from '../Region.tsx'
 import { count } from './figures.ts'
 
-/** How far all branches are with each thing the rules ask for in this month, its quarter and its year. */
+/** Shows the progress of all branches on each duty of this month, quarter and year. */
 export function Rules({ organisationId, month }: { organisationId: string; month: string }) {
   const t = useT()
   const items = useOperation(summariseDuties, { params: { organisationId }, query: { on: monthEnd(month) } }).data?.items ?? []

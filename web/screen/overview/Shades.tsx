@@ -2,7 +2,7 @@ import { useT } from '../../shared/i18n.ts'
 import { figures } from './figures.ts'
 import type { Figure } from './figures.ts'
 
-/** Chooses the figure that shades the tiles, and says what each shade means. */
+/** Selects the figure that colours the tiles, and shows the legend. */
 export function Shades({ figure, onFigure }: { figure: Figure; onFigure: (figure: Figure) => void }) {
   const t = useT()
   const scale = figure === 'gatherings' ? 'each' : 'share'

@@ -6,13 +6,13 @@ import type { Place } from '../../shared/directory/maps/places.ts'
 
 interface TileProps {
   child: Overview['children'][number]
-  /** Where it stands on the map; in reading order when absent. */
+  /** Position on the map. Without one, tiles are laid out in reading order. */
   place: Place | undefined
   figure: Figure
   moved: boolean
 }
 
-/** One organisation: its name, the figure that shades it, and how much stands behind the figure. */
+/** Tile for one organisation: its name, the selected figure and a supporting count. */
 export function Tile({ child, place, figure, moved }: TileProps) {
   const t = useT()
   const { measures } = child

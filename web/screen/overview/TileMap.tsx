@@ -2,20 +2,20 @@ import type { ReactNode } from 'react'
 import { useT } from '../../shared/i18n.ts'
 import { mapColumns, mapRows, type Place, placeOf } from '../../shared/directory/maps/places.ts'
 
-/** More places than this are rows, not tiles. */
+/** With more children than this, use a table instead of tiles. */
 export const mostTiles = 24
 
 interface TileMapProps<Child> {
   below: readonly Child[]
-  /** The code of the area that it leads. */
+  /** Returns the code of the area that the organisation leads. */
   areaOf: (child: Child) => string | undefined
-  /** @param place where it stands on the map; in reading order when absent */
+  /** @param place position on the map; without one, tiles are laid out in reading order */
   renderTile: (child: Child, place: Place | undefined) => ReactNode
-  /** What the tiles say, above them. */
+  /** The legend above the tiles. */
   children: ReactNode
 }
 
-/** The organisations directly below as tiles: the sixteen prefectures where they lie, everything else in the order of the areas. */
+/** Lays out child organisations as tiles: the sixteen prefectures by geographic position, and others in area order. */
 export function TileMap<Child>({ below, areaOf, renderTile, children }: TileMapProps<Child>) {
   const t = useT()
   const placed = below.map((child) => ({ child, place: placeOf(areaOf(child) ?? '') }))
@@ -45,7 +45,7 @@ export function TileMap<Child>({ below, areaOf, renderTile, children }: TileMapP
   )
 }
 
-/** So many columns that the tiles are wider than high and the last row is not left almost empty. */
+/** Chooses a column count that makes tiles wider than tall and avoids a nearly empty last row. */
 function columnsFor(many: number): number {
   const strain = (columns: number) => {
     const rows = Math.ceil(many / columns)
@@ -55,5 +55,5 @@ function columnsFor(many: number): number {
   return [2, 3, 4, 5, 6].toSorted((a, b) => strain(a) - strain(b))[0] ?? 4
 }
 
-/** The room for tiles in rem, and the shape of a tile: width by height. */
+/** The available space and maximum tile height in rem, and the ideal aspect ratio of a tile (`shape`). */
 const stage = { width: 79, height: 49, highest: 13, shape: 1.5 }

@@ -17,25 +17,25 @@ const measures: Measures = {
   dutiesMissed: 2,
 }
 
-test('shares are met of all, present of expected', () => {
+test('the duty share is met / all and the attendance share is present / expected', () => {
   expect(dutyShare(measures)).toBe(0.75)
   expect(attendanceShare(measures)).toBe(0.9)
 })
 
-test('nothing due is not the same as nothing met', () => {
+test('the share and shade are null, not zero, when no duties are due', () => {
   expect(dutyShare({ ...measures, dutiesMet: 0, dutiesDue: 0, dutiesMissed: 0 })).toBeNull()
   expect(shadeOf('duties', { ...measures, dutiesMet: 0, dutiesDue: 0, dutiesMissed: 0 })).toBeNull()
   expect(shadeOf('duties', { ...measures, dutiesMet: 0 })).toBe(0)
 })
 
-test('five shades, the last one for complete', () => {
+test('uses five shades and reserves the highest for 100 per cent', () => {
   expect(shadeOf('attendance', { ...measures, expected: 10, present: 10 })).toBe(4)
   expect(shadeOf('attendance', { ...measures, expected: 10, present: 3 })).toBe(0)
   expect(shadeOf('attendance', { ...measures, expected: 1000, present: 999 }), 'one is missing').toBe(3)
   expect(shadeOf('gatherings', measures)).toBe(2)
 })
 
-test('per cent is never rounded up to complete', () => {
+test('never rounds a percentage up to 100', () => {
   expect(percent(0.9999)).toBe('99.9')
   expect(percent(1)).toBe('100.0')
   expect(percent(0)).toBe('0.0')
@@ -67,13 +67,13 @@ function overview(id: string, gatherings: number): Overview {
   }
 }
 
-test('only a child whose numbers changed has moved, and never across organisations', () => {
+test('reports a child as changed only if its numbers differ within the same organisation', () => {
   expect(movedChildren(overview('a', 25), overview('a', 25))).toEqual([])
   expect(movedChildren(overview('a', 25), overview('a', 26))).toEqual(['a-child'])
   expect(movedChildren(overview('a', 25), overview('b', 26))).toEqual([])
 })
 
-test('the small line follows the figure', () => {
+test('the sparkline series matches the selected figure', () => {
   const series = [
     { month: '2026-10', gatherings: 3, present: 20, dutiesMet: 3, dutiesMissed: 1 },
     { month: '2026-11', gatherings: 2, present: 12, dutiesMet: 30, dutiesMissed: 2 },

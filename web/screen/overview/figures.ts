@@ -1,11 +1,11 @@
-/** The figures of the screen: how each is computed from the measures of an organisation, so that every number can say where it comes from. */
+/** Calculates the dashboard figures from an organisation's measures, so that each number can be traced to its source. */
 import type { z } from 'zod'
 import type { Measures as MeasuresShape, Overview as OverviewShape } from '#contract/portal/overview'
 
 export type Measures = z.output<typeof MeasuresShape>
 export type Overview = z.output<typeof OverviewShape>
 
-/** 活动场次, 到会 and 应办事项: the three counters, also the three ways to shade the map. */
+/** The three monthly figures: duties (应办事项), gatherings (活动场次) and attendance (到会). Each can colour the map. */
 export const figures = ['duties', 'gatherings', 'attendance'] as const
 export type Figure = (typeof figures)[number]
 
@@ -19,7 +19,7 @@ export function dutyShare({
   return all === 0 ? null : dutiesMet / all
 }
 
-/** Share 0–1 of 实到 in 应到 over the confirmed gatherings of the month; null when nobody was expected. */
+/** Returns present (实到) divided by expected (应到) for the month's confirmed gatherings, or null if no members were expected. */
 export function attendanceShare({ expected, present }: Pick<Measures, 'expected' | 'present'>): number | null {
   return expected === 0 ? null : present / expected
 }
@@ -29,10 +29,10 @@ export function gatheringsPerBranch({ gatherings, branches }: Measures): number 
   return branches === 0 ? null : gatherings / branches
 }
 
-/** Where the next shade begins: what is nearly complete is told apart most finely, and complete has a shade of its own. */
+/** Thresholds between shades. They are closer together near 100%, which has its own shade. */
 const shareSteps = [0.5, 0.75, 0.9, 1]
 
-/** Shade of a tile, 0 (least) to 4 (most), null where there is nothing to shade. Gatherings: 0, 1, 2, 3, 4 and more per branch. */
+/** Returns a tile's shade from 0 to 4, or null without data. For gatherings it is the number per branch, capped at 4. */
 export function shadeOf(figure: Figure, measures: Measures): number | null {
   if (figure === 'gatherings') {
     const each = gatheringsPerBranch(measures)
@@ -43,8 +43,8 @@ export function shadeOf(figure: Figure, measures: Measures): number | null {
 }
 
 /**
- * Twelve months of a figure, oldest first: gatherings and people present as counts, duties as the share that is met (null where none was due).
- * In the month of the overview itself what is still to do counts as due, as it does in the figure.
+ * Returns twelve months of a figure, oldest first. Gatherings and attendance are counts. Duties are the share met, or null if none were
+ * due. For the selected month, open duties count in the denominator, as in the headline figure.
  */
 export function seriesOf(
   figure: Figure,
@@ -59,18 +59,18 @@ export function seriesOf(
 
 const whole = new Intl.NumberFormat('zh-CN', { maximumFractionDigits: 0 })
 
-/** A count with thousands separators: 1284 → `1,284`. */
+/** Formats a count with thousands separators: 1284 → `1,284`. */
 export function count(value: number): string {
   return whole.format(value)
 }
 
-/** A share as per cent with one decimal, never rounded up to 100 while one is missing: 0.9996 → `99.9`. */
+/** Formats a share as a percentage with one decimal. Never rounds up to 100: 0.9996 → `99.9`. */
 export function percent(share: number): string {
   const tenths = share >= 1 ? 1000 : Math.min(999, Math.round(share * 1000))
   return (tenths / 10).toFixed(1)
 }
 
-/** Ids of the children whose gatherings, attendance or duties changed between two readings of the same organisation and month. */
+/** Returns the IDs of children whose gatherings, attendance or duties differ between two responses for the same organisation and month. */
 export function movedChildren(before: Overview, now: Overview): string[] {
   if (before.organisationId !== now.organisationId || before.month !== now.month) return []
   const earlier = new Map(before.children.map((child) => [child.organisationId, child.measures]))

@@ -1,17 +1,17 @@
-/** What can be pressed open on the screen, and what each child of the organisation contributes to it. */
+/** The figures that have a detail panel, and each child organisation's contribution to them. */
 import { attendanceShare, count, dutyShare, percent } from './figures.ts'
 import type { Measures } from './figures.ts'
 
-/** A figure that opens into definition, source, freshness and rows. */
+/** A figure with a detail panel. */
 export type Opening = 'duties' | 'gatherings' | 'attendance' | 'branches' | 'members' | 'floating' | 'todayGatherings' | 'todaySignIns'
 
-/** One row's contribution: the main value, and the arithmetic behind it where it is a share. Null when it is suppressed or there is nothing to count. */
+/** One row's formatted value and, for a percentage, its calculation. Null if suppressed or without data. */
 export interface Contribution {
   value: string | null
   arithmetic: string | null
 }
 
-/** What one organisation (with all below it) contributes to an opening; today's figures are not kept per child. */
+/** Returns the contribution of an organisation and its descendants to a figure. Today's figures have no breakdown by child. */
 export function contributionOf(opening: Opening, measures: Measures): Contribution {
   switch (opening) {
     case 'duties':
@@ -30,11 +30,11 @@ export function contributionOf(opening: Opening, measures: Measures): Contributi
   }
 }
 
-/** Is this figure about today rather than the month? */
+/** True for figures about today. */
 export const isToday = (opening: Opening): opening is 'todayGatherings' | 'todaySignIns' =>
   opening === 'todayGatherings' || opening === 'todaySignIns'
 
-/** Is this figure one of the three of the month? */
+/** True for the three monthly figures. */
 export const isMonthly = (opening: Opening): opening is 'duties' | 'gatherings' | 'attendance' =>
   opening === 'duties' || opening === 'gatherings' || opening === 'attendance'
 

@@ -3,8 +3,9 @@ import type { Overview } from './figures.ts'
 import type { Place } from './Head.tsx'
 
 /**
- * From the organisation of the post down to the one shown. What lies above the post is not shown: it may not be opened.
- * @param here id of the organisation asked for, whose name is not known before the first answer
+ * Builds breadcrumbs from the post's organisation to the displayed one. Higher organisations are omitted, because the user may not open
+ * them.
+ * @param here the ID of the requested organisation, whose name is unknown until the data loads
  */
 export function trailOf(
   { organisationId, organisationName }: Pick<Post, 'organisationId' | 'organisationName'>,

@@ -3,9 +3,9 @@ import { listHappenings } from '#contract/portal/overview'
 import { useOperation } from '../../shared/query.ts'
 import type { Happening } from './Just.tsx'
 
-/** As many lines as are kept, however long the screen stands. */
+/** Limits the list, because the screen runs for days. */
 const kept = 30
-/** The stream tells what happens; the whole list is asked for only to be sure. */
+/** The event stream delivers new items. Polling is only a fallback. */
 const askAgainMilliseconds = 60_000
 
 interface Told {
@@ -13,7 +13,7 @@ interface Told {
   items: Happening[]
 }
 
-/** What just happened below an organisation, newest first: the list of the platform, and what the stream has told since. */
+/** Returns an organisation's recent activity, newest first: the fetched list plus the streamed items passed to `tell`. */
 export function useHappenings(organisationId: string) {
   const list = useOperation(
     listHappenings,
@@ -30,7 +30,7 @@ export function useHappenings(organisationId: string) {
   return { items: newestFirst([...since, ...(list.data?.items ?? [])]), tell, problem: list.data === undefined ? list.error : null, list }
 }
 
-/** Each happening once; a stream that resumes may repeat itself. */
+/** Sorts and limits the items, and removes duplicates, which a resumed stream may send. */
 function newestFirst(happenings: Happening[]): Happening[] {
   const each = [...new Map(happenings.map((happening) => [happening.id, happening])).values()]
   return each.toSorted((a, b) => Date.parse(b.at) - Date.parse(a.at)).slice(0, kept)

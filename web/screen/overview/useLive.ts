@@ -2,12 +2,12 @@ import { useEffect, useEffectEvent } from 'react'
 import { follow } from '../../shared/live.ts'
 import type { Happening } from './Just.tsx'
 
-/** However much happens, the platform is not asked more often than this. */
+/** Minimum pause between refetches. */
 const restMilliseconds = 250
 
 /**
- * Tells what just happened below the organisation, and lets `read` fetch the new numbers: at once when it was quiet, and never
- * two at a time, so that a busy morning neither piles questions up nor leaves the last one unasked.
+ * Subscribes to an organisation's activity stream, passes each event to `tell`, and calls `read` to refetch the figures. The first refetch
+ * runs at once. Events during a refetch cause exactly one more, so requests never overlap and no update is missed.
  */
 export function useLive(organisationId: string, read: () => Promise<unknown>, tell: (happening: Happening) => void): void {
   const readNow = useEffectEvent(read)

@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'react'
 import { movedChildren } from './figures.ts'
 import type { Overview } from './figures.ts'
 
-/** How long a tile says that it has just been updated. */
+/** How long an updated tile stays highlighted. */
 const shownMilliseconds = 4000
 
 /** Ids of the children that changed in the last four seconds. */

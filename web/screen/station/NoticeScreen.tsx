@@ -1,4 +1,7 @@
-/** 公告屏: the television of a station, for everybody and without signing in. Nobody touches it, so it asks again by itself and says when it has no answer. */
+/**
+ * A station's public notice screen (公告屏). Needs no sign-in. It runs unattended, so it polls and shows a message if the server is
+ * unreachable.
+ */
 import { useEffect, useState } from 'react'
 import { useSearch } from 'wouter'
 import { listShown } from '#contract/core/publicCases'
@@ -15,7 +18,7 @@ import { Clock, useSeconds } from '../overview/Clock.tsx'
 import { useAwake } from '../../shared/useAwake.ts'
 import './notice.css'
 
-/** Milliseconds until it asks again: while anybody is in the queue, while nobody is, and for everything else. */
+/** Polling intervals in milliseconds: for an active queue, for an empty queue, and for other data. */
 const every = { busy: 2000, quiet: 10_000, rest: 300_000 }
 const onAPage = 4
 const pageMilliseconds = 15_000
@@ -25,7 +28,7 @@ export function NoticeScreen({ stationId }: { stationId: string }) {
   const theme = new URLSearchParams(useSearch()).get('theme')
   useEffect(() => void ((theme === 'light' || theme === 'dark') && chooseTheme(theme)), [theme])
   useAwake()
-  // After a power cut the television is there before the network.
+  // Retry quickly until the first load, because after a power cut the screen starts before the network.
   const [isThere, setThere] = useState(false)
   const request = useOperation(getStation, { params: { stationId } }, { refetchInterval: isThere ? every.rest : every.quiet })
   if (request.data === undefined)
@@ -58,7 +61,7 @@ function Now() {
   return <Clock label={t('stations.screen.now')} now={useSeconds()} />
 }
 
-/** A number that may be old is not shown: somebody would get up for it. */
+/** Shows the queue numbers. Hides them after a failed request, because an old number would call the wrong person. */
 function Calls({ stationId }: { stationId: string }) {
   const t = useT()
   const [isBusy, setBusy] = useState(false)

@@ -2,31 +2,31 @@ import { useEffect, type ComponentProps, type RefObject } from 'react'
 import { Link, useLocation } from 'wouter'
 import { useHistoryState } from 'wouter/use-browser-location'
 
-/** What travels with a step: the id of the part that is left, so that the focus finds it again on the way up. */
+/** History state of a navigation. `left` is the ID of the item that the user came from, which gets the focus on the parent page. */
 interface Step {
   left: string | null
 }
 
 interface WayProps extends Omit<ComponentProps<'a'>, 'ref'> {
   to: string
-  /** On the way up: the part that is left. */
+  /** When navigating up: the ID of the item that the user is leaving. */
   left?: string
-  /** What it leads to; the focus comes back here. */
+  /** The ID of the link's target. Focus returns to this link when the user comes back from it. */
   way?: string
 }
 
-/** A link inside the screen. Each step tells the next page where the focus belongs. */
+/** Link within the big screen that tells the next page which element to focus. */
 export function Way({ to, left, way, ...rest }: WayProps) {
   return <Link href={to} state={{ left: left ?? null } satisfies Step} data-way={way} {...rest} />
 }
 
-/** Goes somewhere by key, as a `Way` would. */
+/** Returns a function that navigates like `Way`, for keyboard handlers. */
 export function useGo(): (to: string, left?: string) => void {
   const [, navigate] = useLocation()
   return (to, left) => navigate(to, { state: { left: left ?? null } satisfies Step })
 }
 
-/** After a step inside the screen, once the page is `ready`: the focus goes to the part that was left, or to the heading. */
+/** After a navigation, once the page is `ready`, focuses the link to the item that the user came from, or else the heading. */
 export function useArrival(heading: RefObject<HTMLElement | null>, ready: boolean): void {
   const step = useHistoryState<Step | null>()
   useEffect(() => {

@@ -4,32 +4,32 @@ import type { Box } from './boxes.ts'
 
 const box = (left: number, top: number, width = 90, height = 50): Box => ({ left, top, width, height })
 
-/** Two rows laid like bricks: 0 1 / 2 3, the lower one half a tile to the right. */
+/** Two rows, 0 1 / 2 3. The lower row is shifted right by half a tile. */
 const bricks: Box[] = [box(0, 0), box(100, 0), box(50, 60), box(150, 60)]
 
-test('arrows follow the row first', () => {
+test('left and right stay in the same row', () => {
   expect(nextBox(bricks, 0, 'ArrowRight')).toBe(1)
   expect(nextBox(bricks, 3, 'ArrowLeft')).toBe(2)
 })
 
-test('down and up find the nearest brick', () => {
+test('up and down move to the nearest tile', () => {
   expect(nextBox(bricks, 1, 'ArrowDown')).toBe(2)
   expect(nextBox(bricks, 2, 'ArrowUp')).toBe(0)
 })
 
-test('at the edge nothing moves', () => {
+test('returns -1 at the edge', () => {
   expect(nextBox(bricks, 0, 'ArrowLeft')).toBe(-1)
   expect(nextBox(bricks, 2, 'ArrowDown')).toBe(-1)
 })
 
-test('rows of a table are walked one by one, however long their names', () => {
+test('moves through table rows one at a time regardless of their width', () => {
   const rows = [box(0, 0, 400, 30), box(0, 40, 60, 30), box(0, 80, 300, 30), box(500, 42, 300, 30)]
   expect(nextBox(rows, 0, 'ArrowDown')).toBe(1)
   expect(nextBox(rows, 1, 'ArrowDown')).toBe(2)
   expect(nextBox(rows, 1, 'ArrowRight')).toBe(3)
 })
 
-test('a wide bar below many tiles is reached from each of them', () => {
+test('moves down to a wide bar from any tile above it', () => {
   const tiles = [box(0, 0), box(100, 0), box(200, 0), box(0, 80, 290, 40)]
   expect([0, 1, 2].map((from) => nextBox(tiles, from, 'ArrowDown'))).toEqual([3, 3, 3])
 })

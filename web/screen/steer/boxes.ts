@@ -1,4 +1,4 @@
-/** Moving over the page by arrow keys: the nearest thing that lies in that direction takes the focus. */
+/** Geometry for arrow-key navigation: focus moves to the nearest element in the arrow's direction. */
 
 export interface Box {
   left: number
@@ -20,8 +20,8 @@ export function isArrowKey(key: string): key is ArrowKey {
 }
 
 /**
- * Index of the box to go to from `boxes[from]`, or -1 when none lies that way. What shares the row (or the column) comes first;
- * among those the nearest; a gap to the side weighs three times.
+ * Returns the index of the nearest box from `boxes[from]` in the key's direction, or -1 if there is none. A sideways gap counts three
+ * times, which favours boxes in the same row or column.
  */
 export function nextBox(boxes: readonly Box[], from: number, key: ArrowKey): number {
   const { axis, sign } = arrows[key]

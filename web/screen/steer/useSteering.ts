@@ -1,11 +1,11 @@
 import { useEffect, useEffectEvent } from 'react'
 import { isArrowKey, nextBox, type ArrowKey } from './boxes.ts'
 
-/** What arrows can reach. Fields keep their arrows for themselves. */
+/** Elements that arrow keys can focus. Form fields handle arrow keys themselves. */
 const reachable = '.board :is(a[href], button:not(:disabled), [tabindex="0"])'
 const ownArrows = 'select, input, textarea'
 
-/** The whole page by remote control: arrows move the focus to what lies that way, Enter opens it (as it does by itself), Esc goes up. */
+/** Enables remote-control navigation: arrow keys move the focus and Esc calls `up`. Enter works natively. */
 export function useSteering(up: () => void): void {
   const onKey = useEffectEvent((event: KeyboardEvent) => {
     if (event.defaultPrevented || event.altKey || event.ctrlKey || event.metaKey) return
@@ -27,7 +27,7 @@ export function useSteering(up: () => void): void {
   }, [])
 }
 
-/** A text that has the focus itself and has more to show that way is scrolled. */
+/** Returns true if the focused element is a region that can still scroll in this direction. */
 function scrolls(active: Element | null, key: ArrowKey): boolean {
   if (active?.getAttribute('tabindex') !== '0') return false
   const { scrollTop, scrollHeight, clientHeight } = active
@@ -42,7 +42,7 @@ function nextFrom(active: Element | null, key: ArrowKey): HTMLElement | undefine
   return all[nextBox(boxes, from, key)]
 }
 
-/** Is it shown? What is scrolled out of sight counts only for those who stand in the same list. */
+/** Returns true if the element is visible. An item scrolled out of view counts only when the focus is in the same list. */
 function isSeen(element: HTMLElement, active: Element | null): boolean {
   const box = element.getBoundingClientRect()
   if (box.width === 0) return false

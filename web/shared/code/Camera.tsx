@@ -1,18 +1,18 @@
-/** The camera of this device, reading codes as long as it is shown. Nothing of the picture is kept or sent. */
+/** Scans QR codes with the device's camera while mounted. No image is stored or sent. */
 import { useEffect, useRef, useState } from 'react'
 import { loadReader } from './reader.ts'
 import './camera.css'
 
-/** Side of the square in the middle that is looked at: every one of 69 modules keeps five pixels when the code fills 60 % of it. */
+/** Side of the scanned centre square. A 69-module code that fills 60% of it gets five pixels per module. */
 const lookPixels = 640
-/** Parts of the picture that are looked at in turn: all of the square, and its middle, larger, for a code held far away. */
+/** Crop factors, used in rotation. The smaller crops magnify a distant code. */
 const zooms = [1, 0.8, 0.62] as const
-/** Between two looks, so that the page stays answering. */
+/** Pause between scans, to keep the page responsive. */
 const restMilliseconds = 60
 
 type State = 'ASKING' | 'SEEING' | 'DENIED' | 'NONE' | 'BUSY'
 
-/** What its picture is called here, and what is said while there is none. */
+/** The video's accessible name, and a message for each state without video. */
 export type CameraWords = Record<Exclude<State, 'SEEING'> | 'name', string>
 
 function whyNot(error: unknown): State {
@@ -22,7 +22,7 @@ function whyNot(error: unknown): State {
 }
 
 interface CameraProps {
-  /** Called with every code that is read, many times a second with the same. */
+  /** Called for every successful scan, so many times per second for the same code. */
   onText: (text: string) => void
   words: CameraWords
 }
@@ -45,7 +45,7 @@ export function Camera({ onText, words }: CameraProps) {
     const pen = canvas.getContext('2d', { willReadFrequently: true })
     async function start() {
       try {
-        // Not there at all where the page is not served securely.
+        // `mediaDevices` is undefined outside a secure context.
         const devices = navigator.mediaDevices as MediaDevices | undefined
         if (devices === undefined) return setState('NONE')
         const reading = loadReader()

@@ -1,7 +1,7 @@
-/** A picture somebody chose: the code in it, or why there is none. It is looked at here and never leaves the device. */
+/** Decodes the QR code in an image file. The image never leaves the device. */
 import { loadReader } from './reader.ts'
 
-/** Longest sides in turn: a large one for a small code in a wide picture, a small one, which evens out a coarse one. */
+/** Sizes of the longest side, tried in order. A large size finds a small code, and a small size smooths a noisy image. */
 const sides = [1600, 1000, 600] as const
 
 export type Picture = { text: string } | 'NOTHING' | 'BROKEN'

@@ -1,2 +1,2 @@
-/** The reader of codes, fetched when something is to be read. */
+/** Loads the QR decoder on demand. */
 export const loadReader = async () => (await import('jsqr')).default

@@ -1,6 +1,7 @@
 /**
- * Words are complete: both languages say the same things, every word a page asks for is there, and none is kept that nobody asks for.
- * Seen to fail: with a key removed from one language, with a key misspelt in a page, with a word nobody uses, and with Chinese written into a page.
+ * Checks that both languages have the same keys, that every key used by a page exists, and that no key is unused.
+ *
+ * The tests were confirmed to fail with a key missing from one language, a misspelt key, an unused key, and Chinese text in a page.
  */
 import { globSync, readdirSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
@@ -13,7 +14,7 @@ const chineseFiles = globSync(['intranet/i18n/*.zh.json', 'shared/i18n/zh/*.json
 const namespaceOf = (path: string) => basename(path).replace(/\..*/, '')
 const namespaces = [...new Set(chineseFiles.map(namespaceOf))]
 
-/** Leaves of the words: key → text. Lists count as one leaf a place. */
+/** Flattens translations into [key, text] pairs. Each array element gets its own key. */
 function leaves(value: unknown, prefix: string): [string, string][] {
   if (typeof value === 'string') return [[prefix, value]]
   return Object.entries(value as object).flatMap(([key, inner]) => leaves(inner, `${prefix}.${key}`))
@@ -28,7 +29,7 @@ const sources = readdirSync(web, { recursive: true, encoding: 'utf8' })
 
 const withoutComments = (text: string) => text.replaceAll(/\/\*[\s\S]*?\*\/|(?<![:'"`])\/\/.*$/gm, '')
 
-/** Keys asked for: whole ones, and beginnings where the rest is filled in. A key is any literal that begins with a name space. */
+/** Keys used in the source: full keys, and prefixes of keys built at run time. Any literal that starts with a namespace counts as a key. */
 const asked = new Set<string>()
 const begun = new Set<string>()
 const isKey = (literal: string) => namespaces.some((namespace) => literal.startsWith(`${namespace}.`))
@@ -44,12 +45,12 @@ const isAsked = (key: string) =>
   [...begun].some((beginning) => key.startsWith(beginning)) ||
   [...asked].some((whole) => key.startsWith(`${whole}.`))
 
-describe.each(chineseFiles)('words of %s', (file) => {
+describe.each(chineseFiles)('translations of %s', (file) => {
   const zh = read('zh', file)
   const en = read('en', file)
   const keys = (words: Map<string, string>) => [...new Set([...words.keys()].map(plural))].sort()
 
-  test('are there in both languages, with the same places to fill in', () => {
+  test('exist in both languages with the same placeholders', () => {
     expect(zh.size).toBeGreaterThan(0)
     expect(keys(en)).toEqual(keys(zh))
     const places = (text = '') => [...text.matchAll(/\{\{\s*(\w+)/g)].map((m) => m[1] ?? '').sort()
@@ -57,27 +58,27 @@ describe.each(chineseFiles)('words of %s', (file) => {
     expect(differ).toEqual([])
   })
 
-  test('say something, in the right language', () => {
+  test('are not empty and are in the right language', () => {
     expect([...zh, ...en].filter(([, text]) => text.trim() === '')).toEqual([])
     const chineseInEnglish = [...en].filter(([key, text]) => /\p{Script=Han}/u.test(text) && !/[Nn]ame|language/i.test(key))
     expect(chineseInEnglish).toEqual([])
   })
 
-  test('are all asked for somewhere', () => {
+  test('are all used', () => {
     expect([...zh.keys()].filter((key) => !isAsked(key))).toEqual([])
   })
 })
 
-test('every word a page asks for is there', () => {
+test('every key that a page uses exists', () => {
   const all = new Set(chineseFiles.flatMap((file) => [...read('zh', file).keys()].map(plural)))
   const branches = new Set([...all].flatMap((key) => key.split('.').map((_, n, parts) => parts.slice(0, n).join('.'))))
   expect([...asked].filter((key) => !all.has(key) && !branches.has(key))).toEqual([])
   expect([...begun].filter((beginning) => ![...all].some((key) => key.startsWith(beginning)))).toEqual([])
 })
 
-test('no page has Chinese of its own: all words come from the lists', () => {
+test('no page contains hard-coded Chinese text', () => {
   const own = sources
-    // What stands on a page before any script has run is written into it when it is built.
+    // The build inlines the text that is shown before any script runs.
     .filter(({ path }) => path !== 'vite.config.ts')
     .flatMap(({ path, text }) =>
       withoutComments(text)

@@ -1,4 +1,4 @@
-/** Answers what pages ask from what this device keeps, with the acts that still wait already done. */
+/** Serves API reads from the offline cache, with pending commands applied. */
 import { listDuties } from '#contract/party-life/duties'
 import { me as meOperation } from '#contract/portal/identity'
 import { getGathering, isAsked, listGatherings, listMyGatherings } from '#contract/party-life/meetings'
@@ -14,7 +14,7 @@ import { changesBy } from './changes.ts'
 import type { Entry, Fresh, ReceiptOf, Waiting } from './exchange.ts'
 import { type Around, isAbout, type People, predict, type Whole } from './predict.ts'
 
-/** What is kept, by post and key. */
+/** Cache entries by post ID and key. */
 export type Kept = ReadonlyMap<string, ReadonlyMap<string, Entry>>
 
 export interface Asked {
@@ -24,20 +24,20 @@ export interface Asked {
 
 type Member = ReturnsOf<typeof listMembers>['items'][number]
 
-/** One device's view of what it keeps. */
+/** A read-only view of the device's cached responses and pending commands. */
 export class Shelf {
   readonly #kept: Kept
   readonly #waiting: readonly Waiting[]
   readonly #postId: string
 
-  /** @param postId the post the person acts in; empty without one */
+  /** @param postId the user's current post, or an empty string if there is none */
   constructor(kept: Kept, waiting: readonly Waiting[], postId: string) {
     this.#kept = kept
     this.#waiting = waiting
     this.#postId = postId
   }
 
-  /** The answer, or undefined when nothing is kept for this question. */
+  /** Returns the cached response for a request, or undefined if there is none. */
   answer(operation: Operation, asked: Asked): unknown {
     const { params = {}, query = {} } = asked
     switch (operation.id) {
@@ -64,7 +64,7 @@ export class Shelf {
     return this.#kept.get(this.#postId)?.get(keyOf({ operation, params, query }))?.answer
   }
 
-  /** The answer once the acts that still wait have arrived. */
+  /** Applies pending commands to a cached response. */
   #changed(operation: string, params: Record<string, string>, known: unknown): unknown {
     const question = keyOf({ operation, params })
     return this.#waiting
@@ -73,13 +73,13 @@ export class Shelf {
       .reduce((answer, { to }) => to(answer), known)
   }
 
-  /** What the page that did this is shown, where the act is about a record of its own. */
+  /** Returns the optimistic response to a command, for the record types in changes.ts. */
   answerTo(act: Waiting): unknown {
     const [first] = changesBy(act, (id, where) => this.#exact(id, where, {}))
     return first === undefined ? undefined : this.#changed(first.operation, first.params, this.#exact(first.operation, first.params, {}))
   }
 
-  /** Who this is does not depend on the post. */
+  /** The current user is the same under every post, so search them all. */
   #me(): unknown {
     for (const entries of this.#kept.values()) {
       const found = entries.get(keyOf({ operation: meOperation.id }))
@@ -88,7 +88,7 @@ export class Shelf {
     return undefined
   }
 
-  /** One gathering as it will be; `known` is a fresher answer than the one kept. */
+  /** Returns a gathering with pending commands applied. Pass `known` to start from a response that is newer than the cache. */
   gathering(gatheringId: string, params: Record<string, string>, known?: Whole): Whole | undefined {
     const kept = known ?? (this.#exact(getGathering.id, params, {}) as Whole | undefined)
     const organisationId = params['organisationId'] ?? ''
@@ -113,7 +113,7 @@ export class Shelf {
     const acting = who?.posts.find(({ id }) => id === this.#postId)
     const aboveBranches = post !== undefined && isCommittee({ kind: post.organisationKind })
     return {
-      // Who sits in a committee is for the platform to say.
+      // Only the server knows a committee's members.
       people: aboveBranches ? [] : this.#people(organisationId),
       county: post?.county ?? '',
       organisationName: post?.organisationName ?? '',
@@ -123,7 +123,7 @@ export class Shelf {
     }
   }
 
-  /** Every gathering kept for a post, as it will be, and those planned on this device only; newest first. */
+  /** Lists a post's cached and locally planned gatherings, with pending commands applied, newest first. */
   #all(postId: string): Whole[] {
     const found = new Map<string, Whole>()
     for (const { operation, params, answer } of this.#kept.get(postId)?.values() ?? []) {
@@ -166,7 +166,7 @@ export class Shelf {
     const { month, limit = 60 } = query as { month?: string; limit?: number }
     const memberId = who.member?.memberId
     const rows = new Map<string, Whole & { my: Whole['roster'][number] | null }>()
-    // The post in use speaks last: it knows what this device has done.
+    // Process the current post last so that it wins, because it includes this device's changes.
     for (const postId of [...this.#kept.keys()].filter((id) => id !== this.#postId).concat(this.#postId)) {
       for (const whole of this.#all(postId)) {
         const my = whole.roster.find((row) => row.memberId === memberId)
@@ -216,8 +216,8 @@ export class Shelf {
   }
 
   /**
-   * What is known of the gathering after an act has arrived: the platform's answer, or what the act changed here.
-   * @param answer what the operation answered; null when that is not known
+   * Returns the cache update for a delivered command: the server's response, or else the command's predicted effect.
+   * @param receipt its `answer` is the operation's response, or null if unknown
    */
   after(act: Waiting, receipt: { outcome: ReceiptOf['outcome']; answer: unknown }): Fresh | undefined {
     const [own] = changesBy(act, (id, where) => this.#exact(id, where, {}))

@@ -1,4 +1,4 @@
-/** What has just arrived, for the page that did it and waits a moment before it goes on with what is written down. */
+/** Lets a page wait briefly for its command's receipt before it continues with the optimistic result. */
 import type { Platform } from './exchange.ts'
 import { onSync, syncNow } from './syncState.ts'
 
@@ -11,10 +11,10 @@ const arrivals = new EventTarget()
 
 export const hasArrived = ({ actId, ...answer }: Answer): void => void arrivals.dispatchEvent(new CustomEvent(actId, { detail: answer }))
 
-/** What came back for an act, or undefined when the platform is not reached soon. */
+/** Resolves to a command's receipt, or to undefined if it does not arrive soon. */
 export function arrivalOf(id: string): Promise<Arrived | undefined> {
   return new Promise((resolve) => {
-    // Known to be out of reach: nothing is waited for.
+    // Do not wait if the server is known to be unreachable.
     if (!syncNow().reached) return resolve(undefined)
     const done = new AbortController()
     const stop = (arrived?: Arrived) => {

@@ -1,6 +1,6 @@
 /**
- * What an act changes of what this device keeps, for every kind of record but gatherings (predict.ts): named by the question that reads it, so that a
- * page shows what was done before the platform has heard of it. A new kind of record is one entry here.
+ * Optimistic updates for all record types except gatherings (see predict.ts). Each update names the cached request that it changes, so
+ * pages show a command's effect before the server receives it. To support a new record type, add one entry here.
  */
 import { getMyCase, listMyCases, moveMyCase, onItsWay, openMyCase } from '#contract/core/cases'
 import { getProcedure } from '#contract/core/procedures'
@@ -10,20 +10,20 @@ import { dayOf } from '../dates.ts'
 import type { Waiting } from './exchange.ts'
 
 export interface Change {
-  /** The question whose answer it changes. */
+  /** The read operation whose cached response changes. */
   operation: string
   params: Record<string, string>
-  /** @param known the answer as it was; undefined when nothing is kept */
+  /** @param known the previous response, or undefined if none is cached */
   to: (known: unknown) => unknown
 }
 
-/** Reads another answer that is kept here. */
+/** Reads another cached response. */
 type Kept = (operation: string, params: Record<string, string>) => unknown
 
 type Case = ReturnsOf<typeof getMyCase>
 type Row = ReturnsOf<typeof listMyCases>['items'][number]
 
-/** A case that nobody but this phone knows of. */
+/** Builds a placeholder for a case that has not reached the server yet. */
 function opened(act: Waiting, kept: Kept): Case {
   const { procedure, version, answers } = act.body as BodyIn<typeof openMyCase>
   const guide = kept(getProcedure.id, { code: procedure }) as ReturnsOf<typeof getProcedure> | undefined
@@ -91,7 +91,7 @@ const changesOf: Readonly<Record<string, (act: Waiting, kept: Kept) => Change[]>
       },
     ]
   },
-  // What follows from it is for the platform to say: until then nothing more can be done.
+  // Only the server knows the next state, so offer no steps until it responds.
   [moveMyCase.id]: ({ params }) => [
     {
       operation: getMyCase.id,

@@ -1,14 +1,14 @@
-/** How far the platform's clock is ahead of the device's, estimated from the `Date` of an answer. */
+/** Estimates how far the server's clock is ahead of the device's, from a response's `Date` header. */
 import type { Heard } from '../client.ts'
 
-/** `Date` is cut to the second: on average half a second more has passed. */
+/** The `Date` header is truncated to seconds, so on average it is half a second early. */
 const halfSecond = 500
-/** A slow answer says too little about the time it was given. */
+/** A slower round trip makes the estimate too imprecise. */
 const slowMilliseconds = 4000
-/** Within this the clocks agree: the header knows no better. */
+/** Smaller offsets count as zero, because the header is not more precise. */
 const agreeMilliseconds = 1500
 
-/** @returns milliseconds, 0 where the clocks agree; null when the answer says nothing */
+/** @returns the offset in milliseconds, 0 if the clocks agree, or null if the response is unusable */
 export function offsetOf({ date, asked, answered }: Heard): number | null {
   const theirs = Date.parse(date ?? '')
   if (Number.isNaN(theirs) || answered < asked || answered - asked > slowMilliseconds) return null

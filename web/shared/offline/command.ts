@@ -1,4 +1,4 @@
-/** From what a page does to an act that is written down, and what the page is answered before the platform has answered. */
+/** Turns an API call into an offline command, and builds the optimistic response for the page. */
 import { askLeave, putAttendance, signInToGathering } from '#contract/party-life/attendance'
 import { getGathering } from '#contract/party-life/meetings'
 import type { Operation } from '#contract/operation'
@@ -11,7 +11,7 @@ import type { Whole } from './predict.ts'
 
 const most = 60
 
-/** What was shown, by version: what somebody saw before they changed it. */
+/** The gathering versions recently shown to the user. They are the base for three-way merges. */
 export class Sights {
   readonly #seen = new Map<string, Whole>()
 
@@ -28,13 +28,13 @@ export class Sights {
     }
   }
 
-  /** What was shown of a gathering in this version, or last. */
+  /** Returns this version of a gathering, or else the one shown last. */
   of(gatheringId: string, version: unknown): Whole | undefined {
     return this.#seen.get(`${gatheringId} ${String(version)}`) ?? this.#seen.get(gatheringId)
   }
 }
 
-/** What the person saw of that which the act changes. */
+/** Returns the merge base: the values that the user saw for the data that the command changes. */
 function baseOf(operation: Operation, { params = {}, body }: AnyInput, sights: Sights): unknown {
   const { version, rows } = (body ?? {}) as { version?: number; rows?: { memberId: string }[] }
   const whole = sights.of(params['gatheringId'] ?? '', version)
@@ -46,7 +46,7 @@ function baseOf(operation: Operation, { params = {}, body }: AnyInput, sights: S
   return version === undefined ? undefined : documents[operation.id]?.content(whole)
 }
 
-/** Writes down what is being done. */
+/** Builds the offline command for an API call. */
 export function actFor(
   operation: Operation,
   input: AnyInput,
@@ -65,7 +65,7 @@ export function actFor(
   }
 }
 
-/** Is this the same thing as was done before, sent once more? Of a roll that is so when everybody marked then is marked again. */
+/** Returns whether `now` is a resubmission of `before`. A roll call counts only if it marks all the earlier members again. */
 export function isDoneAgain(
   before: Pick<Waiting, 'operation' | 'params' | 'body'>,
   now: Pick<Waiting, 'operation' | 'params' | 'body'>,
@@ -80,7 +80,7 @@ interface Marks {
   rows: readonly { memberId: string }[]
 }
 
-/** What the page is answered while the act still waits. */
+/** Returns the optimistic response for a pending command. */
 export function answerOf(act: Waiting, shelf: Shelf): unknown {
   const { gatheringId = '', memberId = '' } = act.params
   if (act.operation === askLeave.id) return { done: true }

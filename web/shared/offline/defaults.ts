@@ -1,4 +1,4 @@
-/** What was sent, with what the contract fills in where nothing was said. By hand: a browser has no schemas. */
+/** Fills in the contract's default values on request bodies. They are repeated here because the browser bundle has no schemas. */
 import type { putGathering } from '#contract/party-life/meetings'
 import type { BodyIn, BodyOf } from '#contract/operation'
 import type { putRecord } from '#contract/party-life/record'

@@ -1,31 +1,28 @@
-/**
- * What is being written on this phone and not sent yet, by the name of its form. It is kept sealed with everything else of its writer, and goes with that
- * when they sign out.
- */
+/** Unsent form drafts, by form name. They are encrypted with the user's other offline data and deleted on sign-out. */
 export interface DraftStore {
   drafts(): Promise<Map<string, unknown>>
-  /** @param value null: there is none any more */
+  /** @param value null deletes the draft */
   keepDraft(name: string, value: unknown): Promise<void>
 }
 
 let opened: { owner: string; store: DraftStore; written: Map<string, unknown> } | undefined
 
-/** One after the other, so that the last word stays. */
+/** Writes run in sequence so that the latest one wins. */
 let writing: Promise<void> = Promise.resolve()
 
-/** Reads what this person was writing here, before any form opens. */
+/** Loads the user's drafts. Call it before any form opens. */
 export async function openDrafts(owner: string, store: DraftStore): Promise<void> {
   dropPlain()
   await writing
   opened = { owner, store, written: await store.drafts() }
 }
 
-/** Before they were sealed they lay in plain text, also after signing out. */
+/** Deletes the plain-text drafts that older versions left in localStorage, even after sign-out. */
 function dropPlain(): void {
   try {
     for (const name of Object.keys(localStorage)) if (name.startsWith('yigongli.draft.')) localStorage.removeItem(name)
   } catch {
-    // Nothing was kept.
+    // Storage is unavailable, so there is nothing to delete.
   }
 }
 
@@ -35,10 +32,13 @@ export function closeDrafts(): void {
 
 export const countDrafts = (): number => opened?.written.size ?? 0
 
-/** Null where this person was writing nothing. */
+/** Returns the user's draft, or null if there is none. */
 export const draftOf = (owner: string, name: string): unknown => (opened?.owner === owner ? (opened.written.get(name) ?? null) : null)
 
-/** A phone that keeps nothing still holds the text while the page is open. @param value null: it is saved, or given up */
+/**
+ * Saves a draft. If the write fails, the draft stays in memory while the page is open.
+ * @param value null deletes the draft, after it is submitted or discarded
+ */
 export function keepDraft(owner: string, name: string, value: unknown): void {
   if (opened?.owner !== owner) return
   const { store, written } = opened

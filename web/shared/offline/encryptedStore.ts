@@ -1,6 +1,9 @@
 /**
- * The store in the browser, one database for each account: every value is encrypted with a key of this device that cannot be taken
- * out of the browser; only ids stand in clear. Signing out deletes all of it; another person on this device never opens it.
+ * The offline store: one IndexedDB database per account. Values are encrypted with a non-extractable device key, and only IDs are plain
+ * text. Sign-out deletes the database. Another user's session never opens it.
+ *
+ * Object stores: `shelf` (cached responses), `outbox` (pending commands), `told` (unread receipts), `words` (small values, drafts and
+ * files), `pass` and `key`.
  */
 import { type DBSchema, type IDBPDatabase, openDB, deleteDB } from 'idb'
 import type { DraftStore } from './drafts.ts'
@@ -20,12 +23,12 @@ interface Places extends DBSchema {
   pass: { key: string; value: Sealed & { privateKey: CryptoKey } }
 }
 
-/** Before the name of a draft, among the words. */
+/** The key prefix of drafts in the `words` store. */
 const draft = 'draft '
 
 const nameOf = (accountId: string) => `yigongli.${accountId}`
 
-/** Makes the key of this device. Two tabs that open at once agree on the one that was there first. */
+/** Creates the device key. If two tabs do so at once, both use the key that was stored first. */
 async function newKey(database: IDBPDatabase<Places>): Promise<CryptoKey> {
   const made = await crypto.subtle.generateKey({ name: 'AES-GCM', length: 256 }, false, ['encrypt', 'decrypt'])
   const change = database.transaction('key', 'readwrite')
@@ -56,13 +59,13 @@ export class SealedStore implements Store, DraftStore {
         }
         made.createObjectStore('pass')
       },
-      // Another tab deletes it or brings a newer one: let go at once.
+      // Close immediately when another tab deletes or upgrades the database.
       blocking: (_now, _then, event) => (event.target as IDBDatabase).close(),
     })
     return new SealedStore(database, (await database.get('key', 'own')) ?? (await newKey(database)))
   }
 
-  /** Opens it for one piece of work and closes it again. */
+  /** Opens the store, runs `work` and closes the store. */
   static async with<T>(accountId: string, work: (store: SealedStore) => Promise<T>): Promise<T> {
     const store = await SealedStore.open(accountId)
     try {
@@ -72,7 +75,7 @@ export class SealedStore implements Store, DraftStore {
     }
   }
 
-  /** Deletes what an account kept here. */
+  /** Deletes an account's database. */
   static async forget(accountId: string): Promise<void> {
     await deleteDB(nameOf(accountId))
   }
@@ -123,7 +126,7 @@ export class SealedStore implements Store, DraftStore {
     await change.done
   }
 
-  /** What the person has not yet read about acts that arrived. */
+  /** Lists the receipts that the user has not read yet. */
   async told(): Promise<Told[]> {
     return Promise.all((await this.#database.getAll('told')).map((sealed) => this.#open<Told>(sealed)))
   }
@@ -136,7 +139,7 @@ export class SealedStore implements Store, DraftStore {
     return this.word(`cursor ${postId}`)
   }
 
-  /** A small word kept beside the rest: a cursor, when something was last fetched, the offset of the clock. */
+  /** Reads a small value, such as a cursor, the last sync time or the clock offset. */
   async word(name: string): Promise<string | undefined> {
     const sealed = await this.#database.get('words', name)
     return sealed === undefined ? undefined : this.#open<string>(sealed)
@@ -146,7 +149,7 @@ export class SealedStore implements Store, DraftStore {
     await this.#database.put('words', await this.#seal(value), name)
   }
 
-  /** A file that has not been sent yet. */
+  /** Reads a file that has not been uploaded yet. */
   async file(fileId: string): Promise<Blob | undefined> {
     const sealed = await this.#database.get('words', `file ${fileId}`)
     return sealed && new Blob([await this.#decrypt(sealed)])
@@ -173,7 +176,7 @@ export class SealedStore implements Store, DraftStore {
     else await this.#database.put('words', await this.#seal(value), draft + name)
   }
 
-  /** The activity pass of this phone, and the key it is bound to, which cannot be taken out. */
+  /** Reads this phone's activity pass and the non-extractable key that it is bound to. */
   async pass(): Promise<{ privateKey: CryptoKey; kept: unknown } | undefined> {
     const found = await this.#database.get('pass', 'own')
     return found === undefined ? undefined : { privateKey: found.privateKey, kept: await this.#open(found) }
@@ -198,7 +201,7 @@ export class SealedStore implements Store, DraftStore {
     await change.done
   }
 
-  /** Everything kept, by post and key. */
+  /** Reads all cached responses, by post ID and key. */
   async shelf(): Promise<Map<string, Map<string, Entry>>> {
     const change = this.#database.transaction('shelf')
     const [keys, values] = await Promise.all([change.store.getAllKeys(), change.store.getAll()])
@@ -212,7 +215,7 @@ export class SealedStore implements Store, DraftStore {
     return kept
   }
 
-  /** Removes what was kept for posts that are no longer held; without any, everything but what waits to be sent. */
+  /** Deletes the cached responses and cursors of all posts except these. The outbox is not affected. */
   async keepPosts(postIds: readonly string[]): Promise<void> {
     const change = this.#database.transaction(['shelf', 'words'], 'readwrite')
     for (const key of await change.objectStore('shelf').getAllKeys())

@@ -1,7 +1,7 @@
 /**
- * Devices that work without each other: acts, cuts, repeats and reorderings in every interleaving. After all have met, all agree, each
- * act was done exactly once, and nothing that a device said it had written down is missing. The device is the product's own code over a
- * store in memory; the platform is a model of its receipts (the real one is tried in server/modules/portal/sync/histories.test.ts).
+ * Property test of offline sync with randomly interleaved commands, failures, repeats and reorderings. After a final sync, all devices must
+ * agree, each command must have run exactly once, and no saved command may be lost. Devices run production code on an in-memory store. The
+ * server is a model; server/modules/portal/sync/histories.test.ts tests the real one.
  */
 import { isDeepStrictEqual } from 'node:util'
 import fc from 'fast-check'
@@ -54,7 +54,7 @@ const beginning = {
   })),
 } as unknown as Whole
 
-/** The platform's receipts and one gathering. */
+/** A model of the server, with its receipts and one gathering. */
 class Model {
   whole = beginning
   revision = 1
@@ -93,7 +93,7 @@ class Model {
     return conflicts.length > 0 ? ('CONFLICT' as const) : taken.length > 0 ? ('MERGED' as const) : ('DONE' as const)
   }
 
-  /** Two entries beside the gathering, a page each, so that a pull can be cut between pages. */
+  /** Serves the gathering and two filler entries, one per page, so that a pull can fail between pages. */
   page(since: string | undefined): Page {
     const [from = 0, n = 0, to = this.revision] = (since ?? '0').split(' ').map(Number)
     const news = to > from
@@ -112,7 +112,7 @@ class Model {
   }
 }
 
-/** A store in memory whose every call is kept whole or not at all. */
+/** An in-memory store whose calls are atomic. */
 class MemoryStore implements Store {
   outbox: Waiting[] = []
   readonly kept = new Map<string, Entry>()
@@ -143,10 +143,10 @@ class MemoryStore implements Store {
   }
 }
 
-/** The process or the network ends here. */
+/** Simulates a crash or a network failure. */
 class Cut extends Error {}
 
-/** Lets so many calls through and ends the next one, before or after it had its effect. */
+/** Wraps an object so that call number `fuse.left` fails, either before or after it takes effect. */
 function cutting<T extends object>(whole: T, fuse: { left: number; after: boolean }): T {
   return new Proxy(whole, {
     get(target, name) {
@@ -185,7 +185,7 @@ class Device {
     this.view()
     const body = { rows: [{ memberId, state, deviceAt: new Date(0).toISOString() }] }
     const act = await this.store.write(actFor(putAttendance, { params, body }, { postId: post, sights: this.#sights }))
-    must(this.view().roster.find((row) => row.memberId === memberId)?.state === state, 'a mark written down is not shown')
+    must(this.view().roster.find((row) => row.memberId === memberId)?.state === state, 'a queued mark is not shown')
     return act
   }
 
@@ -193,11 +193,11 @@ class Device {
     const { title, place, version } = this.view()
     const body = { title, place, [field]: value, version }
     const act = await this.store.write(actFor(putGathering, { params, body }, { postId: post, sights: this.#sights }))
-    must((this.view() as Fields)[field] === value, 'a change written down is not shown')
+    must((this.view() as Fields)[field] === value, 'a queued change is not shown')
     return act
   }
 
-  /** @param calls let through before the cut; 0: no cut */
+  /** @param calls the number of the call that fails, or 0 for no failure */
   async exchange(calls = 0, after = false): Promise<void> {
     const fuse = { left: calls, after }
     const platform = cutting<Platform>(
@@ -250,7 +250,7 @@ async function live(steps: readonly Step[]): Promise<void> {
       acts.push({ act: await on.change(each.field, `${each.field} ${n + 1}`), field: each.field, value: `${each.field} ${n + 1}` })
     else if (each.do === 'exchange') await on.exchange(each.calls, each.after)
     else {
-      // Carried by somebody else, in any order, more than once; the device does not hear of it.
+      // A carrier delivers the commands in any order, possibly several times, without the device knowing.
       const carried = [...on.store.outbox]
       for (let turn = 0; turn <= each.repeats; turn += 1) {
         const order = carried.map((act) => ({ act, at: each.order.next().value ?? 0 })).sort((a, b) => a.at - b.at)
@@ -260,34 +260,34 @@ async function live(steps: readonly Step[]): Promise<void> {
   }
   for (const each of [...devices, ...devices]) await each.exchange()
   for (const each of devices) {
-    must(each.store.outbox.length === 0, 'something still waits')
-    must(isDeepStrictEqual(each.view(), model.whole), 'a device shows something else than what is on record')
+    must(each.store.outbox.length === 0, 'an outbox is not empty')
+    must(isDeepStrictEqual(each.view(), model.whole), 'a device differs from the server')
   }
   must(
     acts.every(({ act }) => model.done.get(act.id) === 1),
-    'an act was not done exactly once',
+    'a command did not run exactly once',
   )
-  must(model.done.size === acts.length, 'something was done that nobody did')
+  must(model.done.size === acts.length, 'the server ran an unknown command')
   for (const { field, value } of acts) {
     if (value === undefined) continue
     const found =
       model.written.some((w) => w.field === field && w.value === value) ||
       model.conflicts.some((c) => c.field === field && c.mine === value)
-    must(found, `${value} is neither on record nor left to somebody`)
+    must(found, `${value} was neither saved nor reported as a conflict`)
   }
 }
 
 const histories = Number(process.env['HISTORIES'] ?? (process.env['SIMULATIONS'] === 'small' ? 1000 : 10_000))
 const seed = fc.readConfigureGlobal().seed ?? Math.trunc(Math.random() * 0x7fffffff)
 
-describe('devices that worked without each other', () => {
-  test(`agree after they have met, in ${histories} histories (SEED=${seed})`, { timeout: 600_000 }, async () => {
+describe('devices that worked offline', () => {
+  test(`agree after syncing, in ${histories} random runs (SEED=${seed})`, { timeout: 600_000 }, async () => {
     console.log(`sync: ${histories} histories, SEED=${seed}`)
     await fc.assert(fc.asyncProperty(fc.array(step, { minLength: 3, maxLength: 16 }), live), { numRuns: histories, seed })
   })
 })
 
-describe('words about who was there', () => {
+describe('merging attendance marks', () => {
   const mark = (state: Mark['state']): Mark => ({ memberId: 'a', state, deviceAt: '' })
   test.each([
     ['EXPECTED', 'ABSENT', 'PRESENT_ONSITE', 'stays'],
@@ -295,14 +295,14 @@ describe('words about who was there', () => {
     ['EXPECTED', 'PRESENT_ONLINE', 'PRESENT_ONSITE', 'stays'],
     ['EXPECTED', 'LEAVE', 'PRESENT_ONLINE', 'stays'],
     ['PRESENT_ONSITE', 'ABSENT', 'PRESENT_ONSITE', 'holds'],
-  ] as const)('seen %s, said %s, on record %s: it %s', (seen, said, onRecord, what) => {
+  ] as const)('base %s, submitted %s, on the server %s: %s (holds = applied, stays = ignored)', (seen, said, onRecord, what) => {
     const { hold } = mergeMarks([{ memberId: 'a', state: seen }], [mark(said)], [{ memberId: 'a', state: onRecord }])
     expect(hold.length === 1 ? 'holds' : 'stays').toBe(what)
   })
 })
 
-describe('values', () => {
-  test('say the same in another time zone, and when nothing is said', () => {
+describe('value comparison', () => {
+  test('ignores time zone notation and treats null as missing, but not order or date changes', () => {
     expect(same('2026-11-25T19:30:00+08:00', '2026-11-25T11:30:00.000Z')).toBe(true)
     expect(same({ a: 1, b: null }, { a: 1 })).toBe(true)
     expect(same([1, 2], [2, 1])).toBe(false)

@@ -1,68 +1,75 @@
 /**
- * The exchange between a device and the platform: acts go out one by one in their order, changes come in page by page. Pure of any
- * store and any network: both are given, and whatever is cut off at whatever place is simply done again.
+ * The sync protocol between a device and the server. Commands are sent one at a time in order, and changes are pulled page by page. The
+ * store and the transport are injected. Any interrupted step can safely be repeated.
  */
 import type { z } from 'zod'
 import { readNotification } from '#contract/portal/notifications'
 import type { ReturnsOf } from '#contract/operation'
 import { type Act, type getShelf, keyOf, type putAct, type Receipt, shortKey } from '#contract/portal/sync'
 
-/** An act that was written down on this device and is not yet known to have arrived. */
+/** An offline command that the server has not acknowledged yet. */
 export type Waiting = z.output<typeof Act> & { id: string }
 export type ReceiptOf = z.output<typeof Receipt>
 export type Page = ReturnsOf<typeof getShelf>
 export type Entry = Page['entries'][number]
 
-/** Something the person should be told of an act: not done, put together with another's, or left to the recorder. */
+/**
+ * A receipt that the user must see: the command was rejected, was merged with another user's change, or left a conflict for the recorder.
+ */
 export interface Told {
   act: Waiting
   receipt: ReceiptOf
 }
 
-/** What is known of something after an act has arrived. */
+/** The cache entry to write after a command is delivered. */
 export interface Fresh {
   postId: string
   key: string
   entry: Entry
 }
 
-/** What the device keeps. Each call is one transaction: all of it is kept or nothing. */
+/** The device's storage. Each call is one atomic transaction. */
 export interface Store {
-  /** Acts not yet known to have arrived, in their order. */
+  /** Lists the pending commands in order. */
   waiting(): Promise<Waiting[]>
-  /** Writes an act down behind all others. @throws when there is no space */
+  /**
+   * Appends a command to the outbox.
+   * @throws if storage is full
+   */
   write(act: Omit<Waiting, 'seq'>): Promise<Waiting>
-  /** The act has arrived: what is to be told stays until it is read, and what it changed here is kept until the platform says more. */
+  /**
+   * Removes a delivered command from the outbox. Stores its notice until the user reads it, and caches its effect until a pull replaces it.
+   */
   arrived(id: string, told: Told | undefined, fresh: Fresh | undefined): Promise<void>
   cursor(postId: string): Promise<string | undefined>
-  /** Entries, removals and the cursor of a page. */
+  /** Applies one page's entries, removals and cursor. */
   keep(postId: string, changes: Changes): Promise<void>
 }
 
 export interface Changes {
   put: { key: string; entry: Entry }[]
-  /** What is kept by short key; the rest of this post is removed. Null: nothing is removed. */
+  /** Short keys of the entries to retain. The post's other entries are removed. Null removes nothing. */
   held: ReadonlySet<string> | null
   cursor: string
 }
 
-/** The platform as the device sees it. */
+/** The device's connection to the server. */
 export interface Platform {
-  /** @throws Away when it was not reached, nobody knows whether the act arrived */
+  /** @throws `Away` if the server was unreachable. The command may or may not have arrived. */
   deliver(act: Waiting): Promise<ReturnsOf<typeof putAct>>
-  /** @throws Away */
+  /** @throws `Away` if the server was unreachable */
   page(postId: string, since: string | undefined): Promise<Page>
 }
 
-/** The platform was not reached, or asked to come back later. */
+/** The server was unreachable or asked the client to retry later. */
 export class Away extends Error {}
 
 type Answer = ReturnsOf<typeof putAct>
 
 /**
- * Sends what waits, oldest first, until all has arrived.
- * @param freshen what is known after an act has arrived
- * @throws Away
+ * Sends all pending commands, oldest first.
+ * @param freshen returns the cache update for a delivered command
+ * @throws `Away` if the server was unreachable
  */
 export async function send(
   store: Store,
@@ -73,22 +80,26 @@ export async function send(
   for (const act of await store.waiting()) {
     const answer = await platform.deliver(act)
     const { repeated: _repeated, answer: _answer, ...receipt } = answer
-    // A notice that was taken back before it was read is nothing to hear of.
+    // Do not report a failed mark-as-read: the notification was simply retracted.
     const isPlain = receipt.outcome === 'DONE' || act.operation === readNotification.id
     await store.arrived(act.id, isPlain ? undefined : { act, receipt }, freshen(act, answer))
     listener(answer)
   }
 }
 
-/** What a page changes on the device. */
+/** Converts a sync page into cache changes. */
 export function changesOf({ entries, held, cursor }: Page): Changes {
   return { put: entries.map((entry) => ({ key: keyOf(entry), entry })), held: held === null ? null : new Set(held), cursor }
 }
 
-/** Does a page that holds only these keep this key? */
+/** Returns whether a key is in a page's set of retained keys. */
 export const keeps = (held: Changes['held'], key: string): boolean => held === null || held.has(shortKey(key))
 
-/** Fetches what changed, page by page. @returns false when the post is no longer held @throws Away */
+/**
+ * Pulls a post's changes, page by page.
+ * @returns false if the user no longer holds the post
+ * @throws `Away` if the server was unreachable
+ */
 export async function pull(store: Store, platform: Platform, postId: string): Promise<boolean> {
   for (;;) {
     const page = await platform.page(postId, await store.cursor(postId))

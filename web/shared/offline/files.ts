@@ -1,4 +1,4 @@
-/** Files that were kept on this device travel right before the act whose answers hold them. */
+/** Uploads locally stored files just before the command that refers to them. */
 import { putFile } from '#contract/portal/files'
 import { type Answers, filesIn } from '#procedures'
 import { call, Problem } from '../client.ts'
@@ -6,7 +6,10 @@ import { Away, type Waiting } from './exchange.ts'
 import { passes } from './transport.ts'
 import type { SealedStore } from './encryptedStore.ts'
 
-/** One that is refused stays here, and the act is refused for it at its question. @throws Away */
+/**
+ * A rejected file stays on the device, and the server then rejects the command with an error on that field.
+ * @throws `Away` if the server was unreachable
+ */
 export async function sendFiles(store: SealedStore, { body }: Waiting): Promise<void> {
   for (const { fileId, name } of filesIn((body as { answers?: Answers } | undefined)?.answers ?? {})) {
     const file = await store.file(fileId)

@@ -1,6 +1,6 @@
 /**
- * Working without a network. Stands in for the platform where it is not reached: answers what pages ask from what is kept on this
- * device, and writes down what is done. Everything written down is sent by itself, once, whichever tab does it.
+ * Offline support. While the server is unreachable, reads come from the device's cache and writes are queued as commands. Any open tab
+ * sends the queue automatically, and each command takes effect once.
  */
 import { putAttendance } from '#contract/party-life/attendance'
 import { openCase } from '#contract/core/cases'
@@ -21,14 +21,17 @@ import { bringRules, type Whole } from './predict.ts'
 import { platform } from './transport.ts'
 import { SealedStore } from './encryptedStore.ts'
 
-/** What was done shows at once; what others did is fetched when nothing more is being done. */
+/** The user's own changes appear immediately. Other users' changes are pulled after this pause in activity. */
 const quietMilliseconds = 2500
 const againMilliseconds = 8000
 const regularlyMilliseconds = 300_000
-/** Below this much free space it is said before writing fails. */
+/** Warn the user below this much free storage, before writes start to fail. */
 const tightBytes = 30_000_000
 
-/** What is shown should be read again. @param since only what was answered before this moment, in milliseconds since 1970 */
+/**
+ * Tells the UI to refetch.
+ * @param since refetch only data loaded before this time, in epoch milliseconds
+ */
 type Changed = (since?: number) => void
 
 interface Opened {
@@ -41,28 +44,28 @@ let opening: Promise<void> = Promise.resolve()
 let keptHere: Map<string, Map<string, Entry>> = new Map()
 let posts: readonly string[] = []
 let changed: Changed = () => {}
-/** Has a page been answered from here since all were read again? */
+/** Whether any request has used the cache since the last full refetch. */
 let stoodIn = false
 let holdsWords: (act: Pick<Waiting, 'operation'>) => boolean = () => true
-/** Written here, refused, and neither sent again nor given up. */
+/** Matches a rejected command with user input that was neither resubmitted nor discarded. */
 const isRefusedWriting = ({ act: written, receipt }: Told) => receipt.outcome === 'REFUSED' && holdsWords(written)
 const sights = new Sights()
 
 const postNow = () => postInUse() ?? ''
 const shelf = () => new Shelf(keptHere, syncNow().waiting, postNow())
 
-/** Tabs of one account tell each other when something was written, sent or fetched. */
+/** Tabs notify each other after they queue, send or pull data. */
 const channel = typeof BroadcastChannel === 'undefined' ? undefined : new BroadcastChannel('yigongli.offline')
 // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a channel has no target
 const tellTabs = () => channel?.postMessage('changed')
 
 const soonMilliseconds = 1500
 
-/** What is fetched, when it comes soon: nothing that somebody does waits longer for it. */
+/** Resolves to undefined if the promise fails or is slow, so that it never blocks a user action. */
 const soon = <T>(fetched: Promise<T>): Promise<T | undefined> =>
   Promise.race([fetched.catch(() => undefined), new Promise<undefined>((resolve) => setTimeout(resolve, soonMilliseconds))])
 
-/** Reads again what is kept: this or another tab has changed it. */
+/** Reloads the in-memory state after this tab or another has changed the store. */
 async function look(): Promise<void> {
   if (opened === undefined) return
   const { store } = opened
@@ -73,7 +76,7 @@ async function look(): Promise<void> {
     store.word('asOf'),
     store.word('offset'),
   ])
-  // A phone that has not fetched them shows the votes as they were counted, and no verdict.
+  // If the rules cannot be loaded, the phone shows vote counts without a verdict.
   if (waiting.some(({ operation }) => operation === putRecord.id || operation === putAttendance.id)) await soon(bringRules())
   keptHere = kept
   const entries = [...kept.values()].reduce((sum, each) => sum + each.size, 0)
@@ -85,7 +88,7 @@ async function lookAndTell(): Promise<void> {
   tellTabs()
 }
 
-/** Opens what this account keeps here. */
+/** Opens this account's offline store. */
 function open(accountId: string): Promise<void> {
   opening = openAfter(opening, accountId)
   return opening
@@ -105,13 +108,13 @@ async function openAfter(before: Promise<void>, accountId: string): Promise<void
     await openDrafts(accountId, opened.store)
     await look()
   } catch {
-    // A browser that keeps nothing (private mode): everything works while there is a network.
+    // Storage is unavailable (private mode). The app still works online.
     opened = undefined
   }
   say({ open: true })
 }
 
-/** One tab at a time; a browser without locks has the receipts to rely on. */
+/** Runs `work` in one tab at a time. Without Web Locks, the server's receipts still prevent duplicates. */
 const alone = <T>(work: () => Promise<T>): Promise<T> =>
   'locks' in navigator ? (navigator.locks.request('yigongli.sync', work) as Promise<T>) : work()
 
@@ -124,7 +127,11 @@ function later(milliseconds: number): void {
   timer = setTimeout(() => void sync(), milliseconds)
 }
 
-/** Sends what waits and fetches what changed. @param fetching false: only sends @param since pages that have asked later know what others did */
+/**
+ * Sends pending commands and pulls changes.
+ * @param fetching false to send without pulling
+ * @param since data loaded after this time is current and is not refetched
+ */
 export async function sync(fetching = true, since = Date.now()): Promise<void> {
   if (running !== undefined) {
     again = true
@@ -153,7 +160,7 @@ async function exchange(fetching: boolean, since: number): Promise<void> {
       stoodIn = false
       later(regularlyMilliseconds)
     } else {
-      // A page that waits for its own act reads again by itself.
+      // After a single command, the page that sent it refetches by itself.
       if (count > 1) changed()
       if (count > 0) later(quietMilliseconds)
     }
@@ -165,7 +172,7 @@ async function exchange(fetching: boolean, since: number): Promise<void> {
   }
 }
 
-/** What a counter scanned goes before its case; a phone does not fetch the means for that. */
+/** Uploads a counter's scans before their case. The upload code is lazy-loaded so that phones do not fetch it. */
 async function deliver(store: SealedStore, sent: Waiting): ReturnType<typeof platform.deliver> {
   if (sent.operation === openCase.id) await (await import('./files.ts').catch(() => Promise.reject(new Away()))).sendFiles(store, sent)
   return platform.deliver(sent)
@@ -181,18 +188,21 @@ async function fetchAll(store: SealedStore): Promise<void> {
 
 const isFull = (error: unknown) => error instanceof DOMException && error.name === 'QuotaExceededError'
 
-/** Asks how much space is left, so that it is said before it fails. */
+/** Checks the free storage so that the user is warned before a write fails. */
 async function measure(): Promise<void> {
   const { quota, usage } = (await navigator.storage?.estimate?.()) ?? {}
   if (quota !== undefined && usage !== undefined) say({ bytes: usage, tight: quota - usage < tightBytes })
 }
 
-/** What would be refused is said now, while it can be put right, and not written down. @throws Problem */
+/**
+ * Rejects an invalid command before it is queued, while the user can still correct it.
+ * @throws Problem
+ */
 async function judge(operation: Operation, { params = {}, body }: AnyInput): Promise<void> {
-  // The rules come with the first form that is sent; where they cannot be fetched the platform says it later.
+  // The rules load on the first submit. If they cannot be loaded, the server validates later.
   const rules = await soon(import('./validate.ts'))
   const { offsetMs, reached } = syncNow()
-  // In range the platform knows better who is there.
+  // When online, leave attendance checks to the server, which has newer data.
   const whole = reached ? undefined : sights.of(params['gatheringId'] ?? '', undefined)
   const amiss = rules?.amissIn(operation, body, { now: new Date(Date.now() + (offsetMs ?? 0)), whole })
   if (amiss === undefined) return
@@ -200,9 +210,12 @@ async function judge(operation: Operation, { params = {}, body }: AnyInput): Pro
   throw new Problem(amiss.code, 400, message, [{ path: `body.${amiss.field}`, message }])
 }
 
-/** Writes an act down, and waits a moment for it to arrive. @throws Problem */
+/**
+ * Queues a command and waits briefly for its receipt.
+ * @throws Problem
+ */
 export async function act(operation: Operation, input: AnyInput): Promise<unknown> {
-  if (opened === undefined) throw new Error('nothing is kept here')
+  if (opened === undefined) throw new Error('the offline store is not open')
   const written = actFor(operation, input, { postId: postInUse(), sights })
   if (holdsWords(written)) await judge(operation, input)
   let waiting: Waiting
@@ -214,7 +227,7 @@ export async function act(operation: Operation, input: AnyInput): Promise<unknow
     throw new Problem('STORAGE_FULL', 0, translate('shared.storageFull'))
   }
   for (const { act: before } of syncNow().told) if (isDoneAgain(before, waiting)) await opened.store.read(before.id)
-  // Listened to before anybody can send it, this tab or another.
+  // Start listening before this tab or another can send the command.
   const arrived = arrivalOf(waiting.id)
   await look()
   seeMarked(waiting)
@@ -222,21 +235,21 @@ export async function act(operation: Operation, input: AnyInput): Promise<unknow
   void sync(false)
   const receipt = await (navigator.onLine ? arrived : Promise.resolve(undefined))
   if (receipt?.outcome === 'REFUSED' && receipt.problem !== null) {
-    // Whoever did it is still looking: said at once, so it need not be said again. What they wrote stays until it is sent again or given up.
+    // The user sees the error now, so dismiss the notice. If it holds user input, keep it until that is resubmitted or discarded.
     if (!holdsWords(waiting)) await opened.store.read(waiting.id)
     await lookAndTell()
     const { code, status, title, fields } = receipt.problem
     throw new Problem(code, status, title[currentLanguage()], fields)
   }
   const answer = receipt?.answer ?? answerOf(waiting, shelf())
-  // The same holds for what was answered.
+  // The response also becomes the merge base for the next command.
   if (typeof answer === 'object' && answer !== null && 'roster' in answer) sights.see(getGathering, answer)
   return answer
 }
 
 /**
- * Marks made next are made upon these, also before they have arrived, and not upon what was last fetched: one's own last word is no one
- * else's. A document waits for its answer, since it may be refused.
+ * Makes pending attendance marks the merge base for the next marks, so that the user's own change is not mistaken for another user's. A
+ * plan or record becomes the base only after its response, because it may be rejected.
  */
 function seeMarked(marked: Waiting): void {
   const { gatheringId = '' } = marked.params
@@ -257,9 +270,9 @@ function heard(news: Heard | undefined): void {
 }
 
 /**
- * Stands in from now on; what the last person kept here is opened, so that the app opens without a network.
- * @param holds does an act hold what somebody wrote, so that it has to come back when it is refused?
- * @param covers is this answered from here, or written down, whichever page calls it?
+ * Enables offline support and opens the last user's store, so that the app can start offline.
+ * @param holds returns whether a command contains user input that must be kept if it is rejected
+ * @param covers returns whether an operation is cached or queued, on any page
  */
 export function startOffline(holds: typeof holdsWords, covers: (operation: Operation) => boolean): void {
   holdsWords = holds
@@ -299,7 +312,7 @@ export function startOffline(holds: typeof holdsWords, covers: (operation: Opera
   })
 }
 
-/** Somebody is signed in: opens what they keep here and brings it up to date. */
+/** Opens the signed-in user's store and syncs it. */
 export async function enter(accountId: string, postIds: readonly string[], onChange: Changed): Promise<void> {
   posts = postIds
   changed = onChange
@@ -309,13 +322,13 @@ export async function enter(accountId: string, postIds: readonly string[], onCha
   await sync(true, entered)
 }
 
-/** What this account keeps here, for a page with words of its own; undefined in a browser that keeps nothing. */
+/** Returns an account's store, for pages that save their own values. Returns undefined if storage is unavailable. */
 export async function storeOf(accountId: string): Promise<SealedStore | undefined> {
   await open(accountId)
   return opened?.store
 }
 
-/** What is known here of the gathering an act is about. */
+/** Returns the cached gathering that a command refers to. */
 export const gatheringOf = ({ postId, params }: Waiting): Whole | undefined =>
   params['gatheringId'] === undefined
     ? undefined
@@ -324,13 +337,13 @@ export const gatheringOf = ({ postId, params }: Waiting): Whole | undefined =>
         gatheringId: params['gatheringId'],
       })
 
-/** The person has read what became of an act. */
+/** Dismisses a command's notice after the user has read it. */
 export async function readTold(id: string): Promise<void> {
   await opened?.store.read(id)
   await lookAndTell()
 }
 
-/** Signing out deletes what is kept here, sent or not. */
+/** Deletes all offline data on sign-out, including unsent commands. */
 async function forgetHere(): Promise<void> {
   const before = opened
   opened = undefined

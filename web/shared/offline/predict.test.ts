@@ -1,7 +1,7 @@
 /**
- * What a page shows of a gathering while acts still wait is a whole gathering, as the contract promises it: a page that was written for
- * the platform's answer can draw it.
- * Was: a vote recorded without a network had no sentence, and the page of the meeting stayed broken until the network was back.
+ * A predicted gathering must satisfy the contract's schema, so that pages can render it like a server response.
+ *
+ * Regression: an offline vote had no `sentence`, which broke the meeting page until reconnection.
  */
 import { describe, expect, test } from 'vitest'
 import { operations } from '#contract'
@@ -29,7 +29,7 @@ const plan = { title: '党员大会', segments, mode: 'HYBRID', plannedStart: at
 const vote = { itemId, title: '先修上段', ballot: 'HANDS', agree: 2, against: 0, abstain: 0 }
 const record = { actualStart: at, actualEnd: '2026-03-20T12:30:00Z', hostId: memberId, agenda: plan.agenda, minutes: '', version: 1 }
 
-/** One body for each kind of act about a gathering, with nothing in it that the contract fills in by itself. */
+/** One request body per gathering command, without the fields that have contract defaults. */
 const bodies: Record<string, unknown> = {
   'meetings.putGathering': plan,
   'meetings.notifyGathering': undefined,
@@ -56,7 +56,7 @@ const actOf = (operation: string): Waiting => ({
   deviceAt: at,
   offsetMs: null,
 })
-/** The gathering after one act upon the other, each by somebody who saw what the one before had made of it. */
+/** Applies commands in order, using each result as the next command's merge base. */
 const after = (known: Whole | undefined, ...acts: string[]) =>
   acts.reduce<Whole | undefined>((whole, kind) => {
     const base = whole === undefined ? undefined : documents[kind]?.content(whole)
@@ -65,10 +65,10 @@ const after = (known: Whole | undefined, ...acts: string[]) =>
 
 const begun = after(undefined, 'meetings.putGathering', 'meetings.startGathering')
 
-describe('a gathering with acts that still wait', () => {
+describe('a gathering with pending commands', () => {
   const kinds = operations.filter((o) => o.offline === true && (o.path.includes(':gatheringId') || o.id in bodies)).map((o) => o.id)
 
-  test.each(kinds)('is whole after %s', (kind) => {
+  test.each(kinds)('matches the schema after %s', (kind) => {
     expect(Object.keys(bodies)).toContain(kind)
     expect(isAbout(actOf(kind), gatheringId)).toBe(true)
     for (const known of [undefined, begun, after(begun, 'meetings.putAttendance', 'meetings.putRecord')]) {
@@ -77,17 +77,17 @@ describe('a gathering with acts that still wait', () => {
     }
   })
 
-  test('says what may be done next as the platform does, but never that one confirms what one wrote', () => {
+  test('lists the same next steps as the server, and never lets the author confirm the record', () => {
     expect(begun?.may).toEqual(['takeBack', 'callRoll', 'record'])
     expect(after(begun, 'meetings.putAttendance', 'meetings.putRecord')?.may).toEqual(['callRoll', 'record', 'check'])
   })
 
-  // Was: it stood nowhere until the platform had it, and the phone judged a late record by the general rule instead of the county's.
-  test('stands in the county of its branch from the first', () => {
+  // Regression: without a county, the phone checked late entry against the general rule instead of the county's.
+  test("has its branch's county before it reaches the server", () => {
     expect(begun?.county).toBe('532530')
   })
 
-  test('says of a vote what the platform will say of it, and again when the roll has changed', async () => {
+  test('evaluates a vote as the server does, and again after the roll call changes', async () => {
     await bringRules()
     const voted = after(begun, 'meetings.putAttendance', 'meetings.putRecord')
     expect(voted?.resolutions[0]).toMatchObject({ eligible: 3, present: 3, passed: true })
@@ -95,7 +95,7 @@ describe('a gathering with acts that still wait', () => {
     const seen = [{ memberId, state: 'PRESENT_ONSITE' }]
     const fewer = predict(voted, [{ ...actOf('meetings.putAttendance'), body: absent, base: seen }], around)
     expect(fewer?.resolutions[0]).toMatchObject({ present: 2 })
-    // Was: with the first tap out of range the verdict was gone, where the chair needs it most.
+    // Regression check: the verdict must stay visible after an offline roll-call change.
     expect(fewer?.verdicts[0]).toMatchObject({ valid: true, eligible: 3, present: 2, reads: 'VALID' })
   })
 })

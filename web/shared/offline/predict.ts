@@ -1,6 +1,6 @@
 /**
- * What a gathering looks like once the acts that still wait have arrived: the same merging as on the platform, so that the phone
- * shows what was done and not what was last fetched.
+ * Predicts a gathering's state after pending commands. It uses the server's merge logic, so the phone shows the user's changes instead of
+ * the last fetched state.
  */
 import type { z } from 'zod'
 import * as meetings from '#contract/party-life/meetings'
@@ -17,21 +17,21 @@ import { planIn, recordIn } from './defaults.ts'
 export type Whole = z.output<typeof meetings.Gathering>
 type Row = Whole['roster'][number]
 
-/** Who may be expected, for a gathering that begins before its roster was fetched. */
+/** The members to expect if a gathering starts before its roster has been fetched. */
 export type People = readonly { memberId: string; name: string; hasVote: boolean; probationary: boolean }[]
 
 const isPresent = ({ state }: Row) => state === 'PRESENT_ONSITE' || state === 'PRESENT_ONLINE'
 
-/** Before it is judged a vote is only what was counted. */
+/** Placeholder results for a vote that has not been evaluated. */
 const unjudged = { eligible: 0, present: 0, passed: false, sentence: { zh: '', en: '' }, ruleId: '', ruleVersion: '' }
 let judged = (whole: Whole): Whole => ({ ...whole, resolutions: whole.resolutions.map((given) => ({ ...unjudged, ...given })) })
 
-/** Fetches what judges the roll and the votes; without it votes stand there as they were counted, and no verdict does. */
+/** Loads the quorum and vote rules. Until then, predictions contain vote counts but no verdicts. */
 export async function bringRules(): Promise<void> {
   judged = (await import('./votes.ts')).judged
 }
 
-/** Without the rules, verdicts on another count than this are not shown any more. */
+/** Replaces the roster. If attendance changed, the old verdicts are dropped, and recalculated only if the rules are loaded. */
 function withRoster(whole: Whole, roster: Row[]): Whole {
   const present = roster.filter((row) => row.expected && isPresent(row)).length
   const verdicts = present === whole.present ? whole.verdicts : []
@@ -49,7 +49,7 @@ function marked(whole: Whole, marks: readonly Mark[], by: Row['confirmedBy']): W
   return withRoster(whole, roster)
 }
 
-/** A gathering that was planned on this device and nowhere else. */
+/** Builds a gathering that so far exists only on this device. */
 function planned(act: Waiting, { county, organisationName, aboveBranches }: Around): Whole {
   const { organisationId = '', gatheringId = '' } = act.params
   const body = planIn(act.body as BodyIn<typeof meetings.putGathering>)
@@ -116,7 +116,7 @@ const expectedOf = (people: People): Row[] =>
     coming: false,
   }))
 
-/** Fields the operation writes, put together with what is known. */
+/** Merges the fields of a plan or record command into the gathering. */
 function written(whole: Whole, act: Waiting): Whole {
   const content = documents[act.operation]?.content
   if (content === undefined) return whole
@@ -129,15 +129,15 @@ function written(whole: Whole, act: Waiting): Whole {
   return judged({ ...whole, ...fields })
 }
 
-/** What the device knows beside the gathering. */
+/** The data that a prediction needs besides the gathering. */
 export interface Around {
   people: People
   county: string
   organisationName: string
   aboveBranches: boolean
-  /** The member this device belongs to. */
+  /** The signed-in member. */
   me: { memberId: string; name: string } | undefined
-  /** The post they act in; undefined without one. */
+  /** The user's current post, or undefined if there is none. */
   post: Pick<Asker, 'role' | 'isAtHome'> | undefined
 }
 
@@ -193,7 +193,7 @@ const effects: Readonly<Record<string, Apply>> = {
     ...written(whole, act),
     hostName: whole.roster.find(({ memberId }) => memberId === (act.body as { hostId: string }).hostId)?.name ?? '',
     state: whole.state === 'IN_PROGRESS' ? 'DRAFT_MINUTES' : whole.state,
-    // Whoever writes it does not confirm it; who does is for the platform to say.
+    // The author cannot confirm the record. The server decides who can.
     recorderName: '',
     may: [],
     givenBack: false,
@@ -201,10 +201,9 @@ const effects: Readonly<Record<string, Apply>> = {
   }),
 }
 
-/** Is this act about this gathering? */
 export const isAbout = (act: Waiting, gatheringId: string): boolean => act.params['gatheringId'] === gatheringId
 
-/** The gathering with the acts done, in their order; undefined when it is neither known nor planned by them. */
+/** Applies commands to a gathering in order. Returns undefined if it is unknown and none of the commands creates it. */
 export function predict(known: Whole | undefined, acts: readonly Waiting[], around: Around): Whole | undefined {
   let whole = known
   for (const act of acts) {

@@ -1,28 +1,28 @@
-/** What the person may know about this device, kept for whoever shows it. */
+/** An observable store with the device's sync status, for the UI. */
 import type { Told, Waiting } from './exchange.ts'
 
 export interface Sync {
-  /** What is kept here has been read, or nothing can be kept here. */
+  /** True once the offline store has loaded or has proved unavailable. */
   open: boolean
-  /** Written down here and not yet known to have arrived. */
+  /** Commands that the server has not acknowledged. */
   waiting: readonly Waiting[]
-  /** Arrived, but not simply done: to be read. */
+  /** Unread notices about rejected, merged or conflicting commands. */
   told: readonly Told[]
-  /** When everything kept here was last brought up to date, ISO 8601; null: never. */
+  /** The time of the last complete sync (ISO 8601), or null if there was none. */
   asOf: string | null
-  /** Did the platform answer when it was last asked? */
+  /** Whether the last request reached the server. */
   reached: boolean
-  /** Milliseconds by which the platform's clock is ahead; null: never compared. */
+  /** Milliseconds by which the server's clock is ahead, or null if not yet measured. */
   offsetMs: number | null
-  /** Answers kept. */
+  /** The number of cached responses. */
   entries: number
-  /** Space is running out. */
+  /** Whether storage is almost full. */
   tight: boolean
   /** Bytes used, as the browser estimates it. */
   bytes: number | null
 }
 
-/** Of a device on which nobody has opened anything. */
+/** The state before any store is opened. */
 export const nothing: Sync = {
   open: false,
   waiting: [],
@@ -45,7 +45,10 @@ export function say(change: Partial<Sync>): void {
 
 export const syncNow = (): Sync => state
 
-/** Calls `listener` after every change. @returns how to stop listening */
+/**
+ * Calls `listener` after every change.
+ * @returns a function that unsubscribes
+ */
 export function onSync(listener: () => void): () => void {
   listeners.add(listener)
   return () => void listeners.delete(listener)

@@ -1,23 +1,23 @@
-/** The platform as this device reaches it: no answer is told apart from a refusal, and a refusal is a receipt too. */
+/** The HTTP transport for sync. It separates temporary failures from rejections, and turns a rejection into a receipt. */
 import { getShelf, putAct } from '#contract/portal/sync'
 import { call, Problem } from '../client.ts'
 import { Away, type Platform } from './exchange.ts'
 import { syncNow } from './syncState.ts'
 
-/** Does this problem say nothing about what was sent? Then it is sent again. */
+/** Returns whether an error is unrelated to the request's content, so that the request should be retried. */
 export const passes = ({ code, status }: Problem): boolean => code === 'OFFLINE' || status === 401 || status === 429 || status >= 500
 
-/** An answer is waited for so long: out of range a connection can seem open for a quarter of an hour, and nothing else is sent meanwhile. */
+/** The request timeout. Without a signal, a connection can appear open for 15 minutes and block the queue. */
 const answerMilliseconds = 120_000
 
-/** Ends a call as one that was not answered. */
+/** Returns a signal that aborts a request after a timeout. The client reports this as OFFLINE. */
 export function inTime(milliseconds = answerMilliseconds): AbortSignal {
   const stop = new AbortController()
   setTimeout(() => stop.abort(new DOMException('', 'TimeoutError')), milliseconds)
   return stop.signal
 }
 
-/** @throws Away when the platform cannot say anything now */
+/** @throws `Away` if the request fails with a retryable error */
 async function reaching<T>(asking: Promise<T>): Promise<T> {
   try {
     return await asking
@@ -33,7 +33,7 @@ export const platform: Platform = {
       return await reaching(call(putAct, { params: { actId: id }, body: { ...written, offsetMs: syncNow().offsetMs } }, inTime()))
     } catch (error) {
       if (!(error instanceof Problem)) throw error
-      // Refused before it could be looked at: that too is said and not dropped.
+      // The request was rejected before the command ran. Build a receipt so that the user still sees the error.
       const { code, status, message, fields } = error
       const { operation, deviceAt } = written
       const problem = { code, status, title: { zh: message, en: message }, fields }

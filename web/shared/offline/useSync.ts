@@ -1,4 +1,4 @@
-/** What a page may know about this device: what waits, what came back, how old everything is. */
+/** React hooks for the sync status: pending commands, unread receipts and the age of the data. */
 import { useQueryClient } from '@tanstack/react-query'
 import { useEffect, useSyncExternalStore } from 'react'
 import { useSession } from '../session.tsx'
@@ -7,7 +7,7 @@ import { enter } from './offline.ts'
 
 export const useSync = (): Sync => useSyncExternalStore(onSync, syncNow)
 
-/** Keeps on this device what the signed-in person needs without a network. Once, inside the session. */
+/** Keeps the signed-in user's offline data in sync. Call it once, inside the session. */
 export function useKeeping(): void {
   const { me } = useSession()
   const queries = useQueryClient()

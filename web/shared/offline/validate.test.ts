@@ -1,7 +1,7 @@
 /**
- * What the phone knows to be wrong is said while it can be put right, in the platform's words, and is not written down.
- * Was: back before having left, thirteen votes of eight people, a meeting that ends before it begins: all of it was kept, sent and refused,
- * and what had been written was gone.
+ * The phone rejects invalid commands before queueing them, with the server's messages, while the user can still correct them.
+ *
+ * Regression: invalid dates and vote counts were queued and later rejected, and the user's input was lost.
  */
 import { describe, expect, test } from 'vitest'
 import { putHomeVisit } from '#contract/party-life/exemptions'
@@ -35,20 +35,20 @@ const cases: [string, Operation, object, object, string][] = [
     { actualStart: '2026-11-10T01:00:00Z', actualEnd: '2026-11-10T02:00:00Z' },
     'lateReason',
   ],
-  ['a plan of no kind', putGathering, plan, { segments: [] }, 'segments'],
+  ['a plan without a kind', putGathering, plan, { segments: [] }, 'segments'],
   ['a plan without a title', putGathering, plan, { title: ' ' }, 'title'],
-  ['a group meeting of no group', putGathering, plan, { segments: [{ id: id(5), kind: 'GROUP_MEETING' }] }, 'groupId'],
+  ['a group meeting without a group', putGathering, plan, { segments: [{ id: id(5), kind: 'GROUP_MEETING' }] }, 'groupId'],
   ['a return before the departure', registerMyself, out, { expectedBackOn: '2026-12-25' }, 'expectedBackOn'],
-  ['a visit to come', putHomeVisit, visit, { on: '2026-12-22' }, 'on'],
+  ['a visit in the future', putHomeVisit, visit, { on: '2026-12-22' }, 'on'],
 ]
 
-describe('before it is written down', () => {
-  test.each(cases)('%s is named at its field', (_what, operation, right, wrong, path) => {
+describe('validation before queueing', () => {
+  test.each(cases)('%s is reported at its field', (_what, operation, right, wrong, path) => {
     expect(amissIn(operation, right, { now, whole })).toBeUndefined()
     expect(amissIn(operation, { ...right, ...wrong }, { now, whole })?.field).toBe(path)
   })
 
-  test('in range the platform says who is there', () => {
+  test('attendance checks are left to the server when online', () => {
     expect(amissIn(putRecord, { ...record, resolutions: [{ ...vote, agree: 4 }] }, { now, whole: undefined })).toBeUndefined()
   })
 })

@@ -1,4 +1,4 @@
-/** What this phone already knows the platform will refuse, by the rules that both ask. Said before anything is written down, while it can be put right. */
+/** Validates commands with the rules shared with the server. It runs before queueing, while the user can still correct the input. */
 import { putHomeVisit } from '#contract/party-life/exemptions'
 import { registerMyself } from '#contract/party-life/floating'
 import { putGathering } from '#contract/party-life/meetings'
@@ -9,9 +9,9 @@ import { planIn, recordIn } from './defaults.ts'
 import type { Whole } from './predict.ts'
 
 interface Known {
-  /** By the platform's clock. */
+  /** The current time by the server's clock. */
   now: Date
-  /** The gathering it is about, where this phone knows it as well as anybody can now: out of range. */
+  /** The command's gathering. Set only when offline, when the phone's copy is the best available. */
   whole: Whole | undefined
 }
 
@@ -19,7 +19,7 @@ const checks: Readonly<Record<string, (body: unknown, known: Known) => Violation
   [putGathering.id]: (body) => planAmiss(planIn(body as BodyIn<typeof putGathering>)),
   [putRecord.id]: (body, { now, whole }) => {
     const record = recordIn(body as BodyIn<typeof putRecord>)
-    // Held on another day than this phone knows, it has the roll of that day.
+    // If the date has changed, the server uses that day's roster, which the phone does not have.
     const sameDay = whole !== undefined && dayOf(new Date(record.actualStart)) === dayOf(new Date(whole.actualStart ?? whole.plannedStart))
     return heldAmiss(record, now, whole?.county ?? nationalDefault.at) ?? (sameDay ? rollAmiss(record, whole.roster) : undefined)
   },
@@ -27,6 +27,6 @@ const checks: Readonly<Record<string, (body: unknown, known: Known) => Violation
   [putHomeVisit.id]: (body, { now }) => visitAmiss(body as BodyIn<typeof putHomeVisit>, dayOf(now)),
 }
 
-/** What does not fit in the body of an act; undefined when the platform may take it. */
+/** Returns the first violation in a command's body, or undefined if none is found. */
 export const amissIn = (operation: Pick<Operation, 'id'>, body: unknown, known: Known): Violation | undefined =>
   checks[operation.id]?.(body, known)

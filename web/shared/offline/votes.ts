@@ -1,11 +1,11 @@
-/** Who is there and how they voted, while acts still wait, judged as the platform will do it. With the rules, which are many words: fetched when they are needed. */
+/** Evaluates quorum and votes for pending commands as the server will. Lazy-loaded, because the rules bundle is large. */
 import type { z } from 'zod'
 import type { Gathering } from '#contract/party-life/meetings'
 import { decidersAt, headsOf, judgeVote, liveVerdicts } from '#rules'
 
 type Whole = z.output<typeof Gathering>
 
-/** Each part and each resolution by its rule and by who is there. */
+/** Recalculates each segment's verdict and each resolution's result from the current attendance. */
 export function judged(whole: Whole): Whole {
   const heads = headsOf(whole.roster)
   const deciders = decidersAt(whole)

@@ -1,4 +1,4 @@
-/** Bytes as texts and back, and the check that finds a misread one. */
+/** Byte-to-text encodings and a checksum. */
 import { fromBase45 as read45 } from '#pass'
 
 /** @returns undefined for a text that is not base45 (RFC 9285) */
@@ -16,7 +16,10 @@ const remainders = Uint32Array.from({ length: 256 }, (_, byte) => {
   return value
 })
 
-/** CRC-32 (ISO-HDLC), 0 to 2³² − 1: finds every misread of up to 32 bits in a row. Against mistakes only; forging is the signature's matter. */
+/**
+ * Calculates CRC-32 (ISO-HDLC), from 0 to 2³² − 1. It detects every burst error of up to 32 bits. It does not prevent forgery; the
+ * signature does that.
+ */
 export function crc32(bytes: Uint8Array): number {
   let value = 0xff_ff_ff_ff
   for (const byte of bytes) value = (value >>> 8) ^ (remainders[(value ^ byte) & 255] ?? 0)

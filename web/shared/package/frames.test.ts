@@ -1,7 +1,7 @@
 /**
- * A package as QR codes: any order, repeats, misreads, other codes in between; and the codes as pictures, read back by a real reader.
+ * QR frames of a package: any order, repeats, misreads and unrelated codes. Also decodes rendered images with a real QR reader.
  *
- * Seen to fail: without the CRC of the frame (an altered letter becomes content), with `number` written from 1, with codes too large for a phone.
+ * The tests were confirmed to fail without the frame's CRC, with `number` starting at 1, and with codes too large for a phone.
  */
 import fc from 'fast-check'
 import jsqr from 'jsqr'
@@ -19,7 +19,7 @@ const anyCompact = fc
 const anyId = fc.uuid()
 const anyKind = fc.constantFrom('PACKAGE' as const, 'RECEIPT' as const)
 
-test('bytes become letters and come back', () => {
+test('the encodings round-trip, and base45 and CRC-32 match known vectors', () => {
   expect(toBase45(new TextEncoder().encode('Hello!!'))).toBe('%69 VD92EX0')
   expect(toBase45(new TextEncoder().encode('base-45'))).toBe('UJCLQE7W581')
   expect(crc32(new TextEncoder().encode('123456789'))).toBe(0xcb_f4_39_26)
@@ -34,7 +34,7 @@ test('bytes become letters and come back', () => {
   )
 })
 
-test('whatever the order and however often, all codes make the whole, and one missing does not', () => {
+test('frames reassemble in any order and with repeats, but not with one missing', () => {
   fc.assert(
     fc.property(anyKind, anyId, anyCompact, fc.infiniteStream(fc.nat()), (kind, packageId, compact, dice) => {
       const frames = cut(kind, packageId, compact)
@@ -54,7 +54,7 @@ test('whatever the order and however often, all codes make the whole, and one mi
   )
 })
 
-test('a misread letter is refused and changes nothing', () => {
+test('a frame with a misread character is rejected and changes nothing', () => {
   const letters = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ $%*+-./:'
   fc.assert(
     fc.property(anyCompact, fc.nat(), fc.nat(), fc.constantFrom(...letters.split('')), (compact, which, where, letter) => {
@@ -72,7 +72,7 @@ test('a misread letter is refused and changes nothing', () => {
   )
 })
 
-test('what belongs to something else is told apart', () => {
+test('unrelated codes, other packages and newer versions are recognised', () => {
   const one = cut('PACKAGE', id, toBase64url(new Uint8Array(700)))
   const series = new Series()
   expect(series.take('https://example.org/pay/123')).toBe('FOREIGN')
@@ -81,7 +81,7 @@ test('what belongs to something else is told apart', () => {
   expect([series.have, series.total, series.missing, series.packageId]).toEqual([0, 0, [], undefined])
   expect(series.take(one[1] ?? '')).toBe('NEW')
   expect(series.take(cut('PACKAGE', id.replace('019c', '019d'), 'AAAA')[0] ?? '')).toBe('OTHER')
-  // The same package sealed afresh: its parts do not go together with those before.
+  // Frames from a second encryption of the same package cannot be mixed with the first.
   expect(series.take(cut('PACKAGE', id, toBase64url(new Uint8Array(700).fill(1)))[0] ?? '')).toBe('OTHER')
   expect(series.take(cut('RECEIPT', id, 'AAAA')[0] ?? '')).toBe('OTHER')
   expect(series.missing).toEqual([1, 3])
@@ -94,7 +94,7 @@ test('what belongs to something else is told apart', () => {
 
 const quiet = 4
 
-/** A code as a picture, `size` pixels wide. */
+/** Renders a QR code as an image `size` pixels wide. */
 async function drawn(text: string, size: number): Promise<{ version: number; picture: Sharp }> {
   const { version, modules } = qrcode.create(text, { errorCorrectionLevel: 'M' })
   const width = modules.size + 2 * quiet
@@ -112,7 +112,7 @@ async function readPicture(picture: Sharp): Promise<string | undefined> {
   return jsqr(Uint8ClampedArray.from(data), info.width, info.height)?.data
 }
 
-test('the codes are small enough for a phone, and are read from a tilted, soft picture', async () => {
+test('the codes are small enough for a phone and can be read from a tilted, blurred image', async () => {
   const whole = toBase64url(crypto.getRandomValues(new Uint8Array(1200)))
   const frames = cut('PACKAGE', id, `${whole}.${whole}`)
   expect(frames.length).toBe(11)
@@ -120,7 +120,7 @@ test('the codes are small enough for a phone, and are read from a tilted, soft p
   for (const frame of frames.toReversed()) {
     const { version, picture } = await drawn(frame, 600)
     expect(version).toBeLessThanOrEqual(12)
-    // As another phone's camera sees it: a little turned, not quite sharp, grey, with room around.
+    // Simulate a phone camera: slightly rotated, blurred, low in contrast and with a margin.
     const seen = sharp(await picture.rotate(6, { background: '#8a8f8c' }).png().toBuffer())
       .blur(1.2)
       .linear(0.6, 60)

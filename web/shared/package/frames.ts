@@ -1,8 +1,8 @@
 /**
- * A package, or the receipt for one, as a series of QR codes. Each frame says by itself what it belongs to, so they may be read in any
- * order, some twice, and some again later:
+ * Encodes an offline package or its receipt as a series of QR codes. Each frame identifies its package, so frames can be scanned in any
+ * order and more than once. Layout, with sizes in bytes:
  *
- *     'YGL:' + base45( version 1 · kind 1 · package id 16 · CRC-32 of the whole 4 · number 2 · total 2 · part of the whole · CRC-32 of the frame 4 )
+ * 'YGL:' + base45( version 1 · kind 1 · package id 16 · payload CRC-32 4 · number 2 · total 2 · payload part · frame CRC-32 4 )
  */
 import { fromBase64url, toBase45, toBase64url } from '#pass'
 import { crc32, fromBase45 } from './bytes.ts'
@@ -14,12 +14,15 @@ const mark = 'YGL:'
 const version = 1
 const headBytes = 26
 const checkBytes = 4
-/** With head, check and error correction M this is a code of version 12, 65 modules: a slow phone reads it from another phone's screen. */
+/**
+ * With the header, checksum and error correction M, this gives QR version 12 (65 modules), which a slow phone can scan from another phone's
+ * screen.
+ */
 const partBytes = 240
-/** Beyond this nobody holds two phones still; a file takes any size. */
+/** Users cannot hold two phones still for more frames than this. Larger packages are transferred as a file. */
 export const mostFrames = 80
 
-/** A text of JOSE (`a.b.c`) as bytes, without the third that base64url adds: length and bytes of each part. */
+/** Encodes a compact JOSE string (`a.b.c`) as length-prefixed bytes, which removes base64url's one-third overhead. */
 function pack(compact: string): Uint8Array {
   const parts = compact.split('.').map((part) => fromBase64url(part))
   const bytes = new Uint8Array(parts.reduce((sum, part) => sum + 4 + (part?.length ?? 0), 0))
@@ -55,9 +58,9 @@ function idOf(bytes: Uint8Array): string {
 }
 
 /**
- * The texts of the codes to show, in order; each fits the alphanumeric mode.
- * @param compact the sealed package or the signed receipt, as JOSE writes it
- * @returns more than `mostFrames` when it is too large to be shown
+ * Splits a payload into QR code texts, in order. Each fits the alphanumeric mode.
+ * @param compact the encrypted package or signed receipt, in JOSE compact form
+ * @returns the frames; more than `mostFrames` means that the payload is too large to display
  */
 export function cut(kind: Kind, packageId: string, compact: string): string[] {
   const whole = pack(compact)
@@ -81,15 +84,15 @@ export function cut(kind: Kind, packageId: string, compact: string): string[] {
 interface Frame {
   kind: Kind
   packageId: string
-  /** CRC-32 of the whole. */
+  /** CRC-32 of the complete payload. */
   whole: number
-  /** From 0. */
+  /** Zero-based. */
   number: number
   total: number
   part: Uint8Array
 }
 
-/** Why a code is not taken. `FOREIGN` another system's · `NEWER` of a later version of this app · `DAMAGED` misread or altered. */
+/** Why a code was rejected. `FOREIGN`: from another system. `NEWER`: from a later app version. `DAMAGED`: misread or altered. */
 export type Refused = 'FOREIGN' | 'NEWER' | 'DAMAGED'
 
 function read(text: string): Frame | Refused {
@@ -106,15 +109,17 @@ function read(text: string): Frame | Refused {
   return { kind, packageId: idOf(bytes.subarray(2, 18)), whole: view.getUint32(18), number, total, part: bytes.slice(headBytes, end) }
 }
 
-/** What a code that was read meant. `NEW` taken · `AGAIN` known already, nothing changes · `OTHER` of another package than the one begun. */
+/**
+ * The result of scanning a code. `NEW`: accepted. `AGAIN`: a duplicate, ignored. `OTHER`: from a different package than the first frame.
+ */
 export type Taken = 'NEW' | 'AGAIN' | 'OTHER' | Refused
 
-/** A package as it comes together from its codes. */
+/** Reassembles a package from its scanned frames. */
 export class Series {
   #first: Frame | undefined
   readonly #parts = new Map<number, Uint8Array>()
 
-  /** Takes what the camera read. A refused code changes nothing. */
+  /** Adds a scanned code. A rejected code changes nothing. */
   take(text: string): Taken {
     const frame = read(text)
     if (typeof frame === 'string') return frame
@@ -138,17 +143,17 @@ export class Series {
     return this.#parts.size
   }
 
-  /** 0 until the first code was read. */
+  /** The number of frames, or 0 before the first scan. */
   get total(): number {
     return this.#first?.total ?? 0
   }
 
-  /** Numbers of the codes still to be read, from 1, as they stand under the codes. */
+  /** The missing frame numbers, starting at 1 as displayed under the codes. */
   get missing(): number[] {
     return Array.from({ length: this.total }, (_, number) => number + 1).filter((number) => !this.#parts.has(number - 1))
   }
 
-  /** The whole when every code was read; undefined before, and when the codes do not make the whole they speak of. */
+  /** The complete payload, or undefined if a frame is missing or the checksum does not match. */
   get whole(): string | undefined {
     if (this.#first === undefined || this.missing.length > 0) return undefined
     const parts = Array.from({ length: this.total }, (_, number) => this.#parts.get(number) ?? new Uint8Array())
@@ -162,7 +167,7 @@ export class Series {
   }
 }
 
-/** Eight characters by which two people tell that they speak of the same package: `7F3A-21C9`. */
+/** Returns an eight-character label, such as `7F3A-21C9`, that two users can compare to identify a package. */
 export function shortName(packageId: string): string {
   const end = packageId.replaceAll('-', '').slice(-8).toUpperCase()
   return `${end.slice(0, 4)}-${end.slice(4)}`

@@ -1,6 +1,6 @@
 /**
- * While there is a network: a signing key is made for this session and registered, the platform's keys are kept, and packages carried for
- * others are delivered. So that on the day without a network everything is there.
+ * The online part of offline transfer. Registers a signing key for this session and caches the server's keys, so that packages can later be
+ * created offline. Also uploads packages carried for other users.
  */
 import { getPackageKeys, putDeviceKey, putPackage } from '#contract/portal/packages'
 import { call, Problem } from '../client.ts'
@@ -10,14 +10,17 @@ import { type Carried, findKey, keepCarried, keepKey, listCarried, type OwnKey }
 async function ownKey(sessionId: string): Promise<OwnKey> {
   const kept = await findKey(sessionId)
   if (kept !== undefined) return kept
-  // Not extractable: nobody, this page included, ever sees the private part.
+  // Non-extractable: no code, including this page, can read the private key.
   const pair = await crypto.subtle.generateKey({ name: 'ECDSA', namedCurve: 'P-256' }, false, ['sign', 'verify'])
   const key: OwnKey = { sessionId, ...pair, keyId: null, platform: null }
   await keepKey(key)
   return key
 }
 
-/** @throws Problem without a network; what was done stays done */
+/**
+ * Registers the session's signing key and caches the server's keys.
+ * @throws Problem if offline. Completed steps are kept.
+ */
 export async function prepareKey(sessionId: string): Promise<void> {
   const key = await ownKey(sessionId)
   if (key.keyId === null) {
@@ -29,7 +32,10 @@ export async function prepareKey(sessionId: string): Promise<void> {
   await keepKey({ ...key, platform: await call(getPackageKeys, {}) })
 }
 
-/** Delivers one package and keeps what the platform said. @throws Problem when it was not reached or is busy: then it stays as it was */
+/**
+ * Uploads one package and stores the result.
+ * @throws Problem if the server is unreachable or busy. The package then stays pending.
+ */
 export async function deliver(carried: Carried): Promise<Carried> {
   const { packageId, sealed } = carried
   try {
@@ -45,7 +51,10 @@ export async function deliver(carried: Carried): Promise<Carried> {
   }
 }
 
-/** Delivers what waits; what was refused waits for its carrier to try again. @throws Problem at the first that passes by itself */
+/**
+ * Uploads all pending packages. Rejected ones are skipped until the user retries them.
+ * @throws Problem on the first retryable error
+ */
 export async function deliverAll(): Promise<void> {
   for (const carried of await listCarried()) if (carried.delivered === null && carried.refused === null) await deliver(carried)
 }

@@ -1,6 +1,6 @@
 /**
- * Raw DEFLATE, which packages are made of, in browsers that compress only as zlib does (Chrome before 103): zlib's without its first two and last
- * four bytes (RFC 1950). Here for the library that seals, too.
+ * Polyfills raw DEFLATE, which packages use, in browsers that only support zlib (Chrome before 103). It strips zlib's first two and last
+ * four bytes (RFC 1950). It is global because the encryption library needs it too.
  */
 const Known = globalThis.CompressionStream
 

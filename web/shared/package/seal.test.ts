@@ -1,7 +1,7 @@
 /**
- * What the phone seals is opened with the platform's key and by nobody else; a receipt counts only as the platform signed it.
+ * Only the server's key decrypts a package, and only a receipt signed by the server is accepted.
  *
- * Seen to fail: with the type of a receipt not looked at, and with its signature not looked at.
+ * The tests were confirmed to fail without the check of a receipt's type, and without the check of its signature.
  */
 import { compactDecrypt, CompactSign, compactVerify, exportJWK, generateKeyPair, type JWK } from 'jose'
 import { inflateRawSync } from 'node:zlib'
@@ -20,7 +20,7 @@ const content = {
   acts: [{ id: crypto.randomUUID(), body: { minutes } }],
 }
 
-test('a package travels as codes and opens only at the platform', async () => {
+test("a package survives QR transfer and decrypts only with the server's key", async () => {
   const device = await generateKeyPair('ES256')
   const platform = await generateKeyPair('ECDH-ES+A256KW')
   const sealed = await seal(content as never, { keyId: 'device', privateKey: device.privateKey }, await named(platform.publicKey, 'p'))
@@ -36,11 +36,11 @@ test('a package travels as codes and opens only at the platform', async () => {
   await expect(compactDecrypt(sealed, (await generateKeyPair('ECDH-ES+A256KW')).privateKey)).rejects.toThrow('decryption')
 })
 
-test('another text is no package', () => {
+test('arbitrary text is not recognised as a package', () => {
   expect(['', 'a.b.c.d.e', '你好', 'eyJhbGciOiJub25lIn0.e30.', 'https://example.org'].map(packageIdOf)).toEqual(Array.from({ length: 5 }))
 })
 
-test('a receipt counts when the platform signed it, as a receipt', async () => {
+test("a receipt is accepted only with the server's signature and the receipt type", async () => {
   const platform = await generateKeyPair('ES256')
   const keys = [await named(platform.publicKey, 'r')]
   const says = { packageId, receivedAt: '2026-11-25T10:00:00Z', actIds: [crypto.randomUUID()] }

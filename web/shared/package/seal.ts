@@ -1,6 +1,6 @@
 /**
- * Sealing on the phone, without a network: signed by the device, so that the platform knows whose it is, and encrypted to the platform,
- * so that whoever carries it reads nothing. Standard JOSE throughout; what it holds is said in contract/portal/packages.ts.
+ * Signs and encrypts packages on the phone, offline. The device's signature identifies the author, and encryption to the server's key hides
+ * the content from the carrier. Uses standard JOSE. The content is defined in contract/portal/packages.ts.
  */
 import './rawDeflate.ts'
 import { CompactEncrypt, CompactSign, compactVerify, decodeProtectedHeader, importJWK, type JWK } from 'jose'
@@ -14,7 +14,7 @@ import {
   receiptType,
 } from '#contract/portal/packages'
 
-/** The signing key of this device; the private part cannot be taken out of the browser. */
+/** The device's signing key. The private key is non-extractable. */
 export interface DeviceKey {
   keyId: string
   privateKey: CryptoKey
@@ -24,7 +24,10 @@ async function pass(bytes: Uint8Array<ArrayBuffer>, through: CompressionStream |
   return new Uint8Array(await new Response(new Blob([bytes]).stream().pipeThrough(through)).arrayBuffer())
 }
 
-/** @returns the sealed package, a compact JWE */
+/**
+ * Compresses, signs and encrypts a package.
+ * @returns a compact JWE
+ */
 export async function seal(content: z.input<typeof PackageContent>, device: DeviceKey, platform: JWK & { kid: string }): Promise<string> {
   const small = await pass(new TextEncoder().encode(JSON.stringify(content)), new CompressionStream('deflate-raw'))
   const signed = await new CompactSign(small)
@@ -32,7 +35,7 @@ export async function seal(content: z.input<typeof PackageContent>, device: Devi
     .sign(device.privateKey)
   return (
     new CompactEncrypt(new TextEncoder().encode(signed))
-      // `zip` takes away again what base64url of the signature adds. `jti` lets a file say which package it is (RFC 7519, 5.3).
+      // `zip` removes the base64url overhead of the inner JWS. `jti` identifies the package without decryption (RFC 7519, 5.3).
       .setProtectedHeader({
         alg: 'ECDH-ES+A256KW',
         enc: 'A256GCM',
@@ -45,7 +48,10 @@ export async function seal(content: z.input<typeof PackageContent>, device: Devi
   )
 }
 
-/** A file that an act names, signed and sealed in the same way. Its name stands inside. @returns a compact JWE */
+/**
+ * Signs and encrypts a file that a command refers to. The file name is encrypted too.
+ * @returns a compact JWE
+ */
 export async function sealFile(
   said: z.input<typeof PackedFile>,
   file: Blob,
@@ -60,7 +66,10 @@ export async function sealFile(
     .encrypt(await importJWK(platform, 'ECDH-ES+A256KW'))
 }
 
-/** Which package a sealed text is, as its outside says. @returns undefined when it is no package of this platform */
+/**
+ * Reads the package ID from the unencrypted header.
+ * @returns undefined if the text is not a package of this platform
+ */
 export function packageIdOf(sealed: string): string | undefined {
   try {
     const { cty, jti } = decodeProtectedHeader(sealed)
@@ -78,7 +87,10 @@ const isReceipt = (said: Partial<Receipt>): said is Receipt =>
   Array.isArray(said.actIds) &&
   said.actIds.every((id) => typeof id === 'string')
 
-/** What a receipt says. @returns undefined when none of the platform's keys signed it, or it is no receipt */
+/**
+ * Verifies and parses a receipt.
+ * @returns undefined if none of the server's keys signed it, or if it is not a receipt
+ */
 export async function readReceipt(receipt: string, platform: readonly (JWK & { kid: string })[]): Promise<Receipt | undefined> {
   try {
     const key = platform.find(({ kid }) => kid === decodeProtectedHeader(receipt).kid)

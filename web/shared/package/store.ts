@@ -1,6 +1,6 @@
 /**
- * What the hand-over keeps on this phone: the signing key of this session, packages carried for others, packages made here. Nothing in it
- * can be read as what somebody did: a carried package is sealed, of an own one only the numbers are kept, and the key cannot be taken out.
+ * IndexedDB storage for offline transfer: the session's signing key, packages carried for others, and packages created here. It reveals no
+ * user content: packages are encrypted, commands are stored only as IDs, and the key is non-extractable.
  */
 import { type DBSchema, type IDBPDatabase, openDB } from 'idb'
 import type { z } from 'zod'
@@ -10,9 +10,9 @@ export interface OwnKey {
   sessionId: string
   publicKey: CryptoKey
   privateKey: CryptoKey
-  /** Null until the platform knows it. */
+  /** Null until the key is registered with the server. */
   keyId: string | null
-  /** The platform's keys as they were at the last contact. */
+  /** The server's public keys, as last fetched. */
   platform: z.output<typeof getPackageKeys.returns> | null
 }
 
@@ -20,9 +20,9 @@ export interface Carried {
   packageId: string
   sealed: string
   takenAt: string
-  /** What the platform answered; null while it has not been delivered. */
+  /** The server's response, or null if the package has not been delivered. */
   delivered: { receivedAt: string; acts: number; repeated: boolean; receipt: string } | null
-  /** Why it was not taken; with the sentence the platform said. */
+  /** The server's error message, if it rejected the package. */
   refused: string | null
 }
 
@@ -31,9 +31,9 @@ export interface Made {
   accountId: string
   madeAt: string
   actIds: string[]
-  /** Kept so that it can be shown again; gone when the receipt is here. */
+  /** The encrypted package, kept so that it can be shown again. Null once the receipt arrives. */
   sealed: string | null
-  /** When the platform received it, as its receipt says; null until the receipt was shown here. */
+  /** When the server received the package, according to the receipt. Null until the receipt is scanned. */
   receivedAt: string | null
 }
 
@@ -59,7 +59,7 @@ function open(): Promise<IDBPDatabase<Shape>> {
 
 export const findKey = async (sessionId: string) => (await open()).get('key', sessionId)
 
-/** Keeps the key of this session and forgets those of sessions before it. */
+/** Saves this session's key and deletes the keys of earlier sessions. */
 export async function keepKey(key: OwnKey): Promise<void> {
   const change = (await open()).transaction('key', 'readwrite')
   await change.store.clear()
@@ -67,10 +67,10 @@ export async function keepKey(key: OwnKey): Promise<void> {
   await change.done
 }
 
-/** Newest first: the ids are sorted by time. */
+/** Lists carried packages, newest first (their IDs sort by time). */
 export const listCarried = async () => (await (await open()).getAll('carried')).toReversed()
 
-/** Takes a package; one that is here already stays as it is. */
+/** Stores a package to carry, unless it is already stored. */
 export async function carry(packageId: string, sealed: string): Promise<void> {
   const change = (await open()).transaction('carried', 'readwrite')
   if ((await change.store.get(packageId)) === undefined) {

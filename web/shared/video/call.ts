@@ -1,27 +1,33 @@
-/** One attempt to be in a room: a WebSocket, a connection up and one down. Whatever fails, all three are given up, and join.ts makes another. */
+/**
+ * One connection attempt to a room: a WebSocket, an uplink and a downlink. If any of them fails, all three are closed and join.ts starts a
+ * new attempt.
+ */
 import type { Ending, FromPage, Knocking, Line, Participant, ToPage } from '#contract/video'
 import type { Own } from './own.ts'
 
-/** Bits a second at most. The browser sends less when the line carries less, and gives the sound its share first. */
+/** Maximum bits per second. On a slower connection the browser sends less and gives audio priority. */
 const most = { sound: 24_000, camera: 500_000, detail: 900_000, small: 70_000 }
 const smallEdge = 240
-/** Of the sound that comes down. */
+/** The highest acceptable loss rate of incoming audio. */
 const mostLost = 0.08
-/** Seconds: without a word of the server; until the first packets must pass; for which they may stay away. */
+/** Timeouts in seconds: without a server message, until media connects, and while media is disconnected. */
 const patience = { silent: 10, connecting: 15, disconnected: 4 }
 
 export interface CallParts {
   own: Own
-  /** What the line up carries. */
+  /** Returns the uplink quality. */
   lineUp: () => Line
   changed: () => void
   onMessage: (data: unknown, from: string | null) => void
-  /** Once. @param why undefined: it was lost */
+  /**
+   * Called once.
+   * @param why undefined if the connection was lost
+   */
   ended: (why: Ending | undefined) => void
 }
 
 export class Call {
-  /** Undefined until it is let in. */
+  /** This participant's key. Undefined until the server admits them. */
   me: string | undefined
   participants: Participant[] | undefined
   readonly #parts: CallParts
@@ -92,7 +98,7 @@ export class Call {
     this.#turn = this.#turn.then(async () => void (this.#hasEnded || (await work()))).catch(() => this.#end(undefined))
   }
 
-  /** Its own addresses are not told: the server answers where it is called from. */
+  /** Creates a peer connection. Local ICE candidates are not sent, because the server replies to the packets' source address. */
   #connection(iceServers: RTCIceServer[]): RTCPeerConnection {
     const connection = new RTCPeerConnection({ iceServers, bundlePolicy: 'max-bundle' })
     connection.addEventListener('connectionstatechange', () =>
@@ -129,7 +135,7 @@ export class Call {
     this.#parts.changed()
   }
 
-  /** Sends what there is now, as far as anybody takes it and the line carries it. */
+  /** Sends the current local tracks. Video is sent only if it has subscribers and the uplink can carry it. */
   sendOwn(): void {
     this.#inTurn(async () => {
       const [sound, large, small] = this.#up?.getTransceivers().map(({ sender }) => sender) ?? []
@@ -147,7 +153,7 @@ export class Call {
     })
   }
 
-  /** Once a second: gives up what is dead. */
+  /** Ends the attempt if a timeout has passed. Call it once per second. */
   watch(): void {
     if (++this.#silent > patience.silent) return this.#end(undefined)
     for (const [connection, before] of this.#troubled) {
@@ -158,7 +164,7 @@ export class Call {
     }
   }
 
-  /** Bits a second that the browser believes the line carries up; endless while no picture tries it. */
+  /** Returns the browser's uplink estimate in bits per second, or Infinity while no video is sent. */
   async bitsUp(): Promise<number> {
     let bits = Infinity
     if (this.#up?.getSenders().some(({ track }) => track?.kind === 'video') !== true) return bits
@@ -167,7 +173,10 @@ export class Call {
     return bits
   }
 
-  /** Since it was last asked: sound did not come even when asked for again, or of the pictures came only pieces, or nothing while sound was lost. */
+  /**
+   * Returns whether the downlink was congested since the last call. That means audio was lost despite retransmission, or no video frame was
+   * decoded although video packets arrived or audio was lost.
+   */
   async isChokedDown(): Promise<boolean> {
     const [before, now] = [this.#came, { sound: 0, lost: 0, pieces: 0, frames: 0 }]
     const all = await this.#down?.getStats()
@@ -190,11 +199,11 @@ export class Call {
     this.#parts.ended(why)
   }
 
-  /** @param code 1000: one leaves */
+  /** @param code the WebSocket close code; 1000 means that the user left */
   close(code: number): void {
     this.#hasEnded = true
     this.#socket.close(code)
-    // A little later, so that the server hears why before it sees them end.
+    // Delay this so that the server receives the close code before the media connections end.
     setTimeout(() => [this.#up, this.#down].forEach((connection) => connection?.close()), code === 1000 ? 300 : 0)
   }
 }
@@ -208,8 +217,8 @@ async function send(
   if (sender.track !== track) await sender.replaceTrack(track)
   if (how === undefined) return
   const parameters = sender.getParameters()
-  // One that is not active gets no share of the line.
+  // An inactive encoding is allocated no bandwidth.
   for (const encoding of parameters.encodings) Object.assign(encoding, how, { active: track !== null })
-  // A browser that cannot do it sends the picture as it is.
+  // If the browser rejects the parameters, it sends the video unchanged.
   await sender.setParameters(parameters).catch(() => {})
 }

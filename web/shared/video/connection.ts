@@ -1,55 +1,67 @@
-/** What a page knows of a video room. No user interface: `view` and `subscribe` fit `useSyncExternalStore`. */
+/** Types for a page's connection to a video room, without any UI. `view` and `subscribe` fit `useSyncExternalStore`. */
 import type { Ending, Line, Participant, Shows, Signs } from '#contract/video'
 
-/** Where a picture comes from (sources.ts). The connection opens it, opens a camera again that a locked phone took away, and stops it. */
+/** A video source (see sources.ts). The connection opens and stops it, and reopens a camera after the phone was locked. */
 export interface Source {
   shows: Shows
   open: () => Promise<MediaStreamTrack>
 }
 
-/** Sound and picture come apart, so that a picture that does not come never holds the sound back. Each stays the same object while its track does. */
+/** Audio and video are separate streams, so stalled video never blocks audio. A stream keeps its identity until its track changes. */
 export interface Person extends Participant {
   isMe: boolean
-  /** For an `<audio autoplay>`; never one's own. */
+  /** For an `<audio autoplay>`. Always undefined for the local user. */
   sound: MediaStream | undefined
-  /** For a `<video autoplay muted playsinline>`; undefined while they send none or the line carries none. */
+  /** For a `<video autoplay muted playsinline>`. Undefined if the participant sends no video or the connection is too slow. */
   picture: MediaStream | undefined
 }
 
-/** A new object after each change. */
+/** A snapshot of the connection. Each change creates a new object. */
 export interface View {
-  /** `reconnecting`: it was lost and is being tried again, for as long as it takes. */
+  /** `reconnecting`: the connection was lost and is retried without limit. */
   state: 'connecting' | 'connected' | 'reconnecting' | 'ended'
-  /** `refused`: there was no grant; `left`: by `leave`. */
+  /** `refused`: no grant was issued. `left`: `leave` was called. */
   ending: Ending | 'refused' | 'left' | undefined
-  /** In the order in which they came, oneself among them; empty until one is let in, and as it was while reconnecting. */
+  /** Participants in join order, including the local user. Empty until admitted, and unchanged while reconnecting. */
   people: Person[]
-  /** The worse of both directions. */
+  /** The connection quality: the worse of uplink and downlink. */
   line: Line
 }
 
 export interface JoinOptions {
-  /** Fetches a fresh grant, for each attempt. Null: not let in, it ends. When it rejects, it is tried again. */
+  /** Fetches a new grant for each attempt. Null means access is denied and ends the connection. A rejected promise is retried. */
   grant: () => Promise<string | null>
-  /** @param from the key of a participant, as the server knows it; null: the server itself */
+  /** @param from the sender's key as verified by the server, or null for a message from the server */
   onMessage?: (data: unknown, from: string | null) => void
 }
 
-/** It begins muted and without a picture. What is set stays so over a reconnection, and may be set at once. */
+/** Starts muted and without video. Settings can be changed immediately and survive a reconnection. */
 export interface Connection {
   view: () => View
-  /** @returns stops it */
+  /** @returns a function that unsubscribes */
   subscribe: (changed: () => void) => () => void
-  /** The microphone is asked for when it is first needed. @throws DOMException as `getUserMedia` does; it stays muted then */
+  /**
+   * Requests the microphone on first unmute.
+   * @throws DOMException from `getUserMedia`, in which case the user stays muted
+   */
   setMuted: (isMuted: boolean) => Promise<void>
-  /** Replaces the picture; null: none. When a shared screen ends, the camera before it is back. @throws DOMException as the source does */
+  /**
+   * Replaces the video source, or turns video off with null. When screen sharing ends, the previous camera resumes.
+   * @throws DOMException from the source
+   */
   setPicture: (source: Source | null) => Promise<void>
-  /** Replaces all one's signs. */
+  /** Replaces all of the user's status flags, such as a raised hand. */
   setSigns: (signs: Signs) => void
-  /** To all others who are there now: JSON of up to 2,000 characters, five a second; more is dropped. @returns false while there is no line */
+  /**
+   * Sends JSON to all other current participants. Messages over 2,000 characters or above five per second are dropped.
+   * @returns false while disconnected
+   */
   say: (data: unknown) => boolean
-  /** Whose pictures are shown large, at most four; the others come small. Null, as at first: screens and documents, and everybody in a room of up to five. */
+  /**
+   * Selects up to four participants to receive in high resolution. Null, the default, selects screens and documents, and all participants
+   * in a room of up to five.
+   */
   enlarge: (keys: readonly string[] | null) => void
-  /** Ends it, and gives camera and microphone back. */
+  /** Leaves the room and releases the camera and microphone. */
   leave: () => void
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import type { Line } from '#contract/video'
 import { Gauge } from './gauge.ts'
 
-/** What the gauge says in each second, on a line that is bad as this says. */
+/** Runs the gauge and returns its quality level for each second. */
 function live(seconds: number, isBad: (line: Line, second: number) => boolean): Line[] {
   const gauge = new Gauge()
   return Array.from({ length: seconds }, (_, second) => {
@@ -11,16 +11,16 @@ function live(seconds: number, isBad: (line: Line, second: number) => boolean): 
   })
 }
 
-test('a bad second now and then gives nothing up', () => {
+test('an occasional bad second does not lower the quality', () => {
   expect(new Set(live(300, (_line, second) => second % 4 === 0))).toEqual(new Set(['good']))
 })
 
-test('a line that carries only sound is left to the sound within ten seconds, and tried more and more seldom', () => {
+test('an audio-only connection drops video within ten seconds and retries it less and less often', () => {
   const said = live(1200, (line) => line !== 'sound')
   expect(said.slice(0, 10)).toContain('sound')
   expect(said.slice(600).filter((line) => line !== 'sound').length).toBeLessThan(30)
 })
 
-test('when the line is good again, so are the pictures', () => {
+test('video quality recovers when the connection does', () => {
   expect(live(90, (_line, second) => second < 20).at(-1)).toBe('good')
 })

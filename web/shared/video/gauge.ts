@@ -1,10 +1,10 @@
-/** Sound before picture before nothing: what one direction of the line carries, judged once a second. */
+/** Rates one direction of a connection once per second. As it gets worse, video is reduced and then dropped to protect the audio. */
 import type { Line } from '#contract/video'
 
 const steps: readonly Line[] = ['good', 'poor', 'sound']
-/** Seconds that must be bad, a good one taking back half of one; and those after a step in which nothing is judged. */
+/** `badSeconds` lower the level, and each good second cancels half a bad one. Samples are ignored for `settlingSeconds` after a change. */
 const [badSeconds, settlingSeconds] = [3, 2]
-/** Before more is tried; twice as long after each try that failed. */
+/** Good seconds needed before trying a higher level. The wait doubles after each failed try. */
 const calmSeconds = { first: 10, longest: 120 }
 
 export const worseOf = (a: Line, b: Line): Line => (steps.indexOf(a) > steps.indexOf(b) ? a : b)
@@ -21,13 +21,13 @@ export class Gauge {
     return steps[this.#step] ?? 'sound'
   }
 
-  /** A second has passed. */
+  /** Records one second's sample. */
   note(isBad: boolean): void {
     this.#sinceStep += 1
     if (this.#isTrying && this.#sinceStep > calmSeconds.longest) this.#wait = calmSeconds.first
     if (this.#sinceStep <= settlingSeconds) return
     this.#bad = isBad ? this.#bad + 1 : Math.max(0, this.#bad - 0.5)
-    // With sound alone there is nothing more to give up, and nothing to learn but by trying.
+    // Audio-only is the lowest level, and only a retry can show an improvement, so bad seconds do not reset the wait.
     this.#calm = isBad && this.line !== 'sound' ? 0 : this.#calm + 1
     if (this.#bad >= badSeconds && this.line !== 'sound') this.#move(1)
     else if (this.#calm >= this.#wait && this.line !== 'good') this.#move(-1)

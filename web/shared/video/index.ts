@@ -1,2 +1,2 @@
-/** A page's connection to a video room, whichever engine serves it. What it offers: connection.ts; what can be shown: sources.ts. */
+/** A page's connection to a video room, for any media engine. See connection.ts for the API and sources.ts for video sources. */
 export { joinRoom } from './join.ts'

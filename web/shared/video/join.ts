@@ -1,4 +1,4 @@
-/** Being in a room: one call after the other, until it ends for a reason. */
+/** Keeps a room connected by starting new attempts until the user leaves or the server ends it. */
 import type { FromPage, Participant, Signs } from '#contract/video'
 import { newId } from '../device.ts'
 import { Call } from './call.ts'
@@ -6,13 +6,13 @@ import type { Connection, JoinOptions, Person, View } from './connection.ts'
 import { Gauge, worseOf } from './gauge.ts'
 import { Own } from './own.ts'
 
-/** Between attempts, and up to as much again by chance: everybody is lost at the same moment. */
+/** Backoff between attempts. Up to 100% jitter is added, because all participants may disconnect at once. */
 const pauseMilliseconds = { first: 200, longest: 3000 }
 const grantMilliseconds = 15_000
-/** Bits a second up below which the line is poor, and below which the picture takes from the sound. */
+/** Uplink bits per second. Below `good` the connection is poor. Below `poor`, video takes bandwidth from audio. */
 const leastUp = { good: 150_000, poor: 90_000 }
 
-/** Comes into a room and stays there. */
+/** Joins a room and reconnects automatically. */
 export function joinRoom(options: JoinOptions): Connection {
   const id = newId()
   const listeners = new Set<() => void>()
@@ -64,7 +64,7 @@ export function joinRoom(options: JoinOptions): Connection {
     changed()
   }
 
-  /** The phone was opened, or has a network again. */
+  /** Runs when the phone is unlocked or comes back online. */
   function wake(): void {
     own.mend()
     if (pause === undefined) return
@@ -122,7 +122,7 @@ export function joinRoom(options: JoinOptions): Connection {
     failures = 0
     const [bitsUp, isChoked] = await Promise.all([call.bitsUp(), call.isChokedDown()])
     const before = [up.line, down.line].join()
-    // Between the two a poor line up stays so: the browser makes the picture fit.
+    // Between the two thresholds a poor uplink stays at that level, and the browser adapts the video to fit.
     if (up.line !== 'poor' || bitsUp < leastUp.poor || bitsUp >= leastUp.good) up.note(bitsUp < leastUp.good)
     down.note(isChoked)
     if (before === [up.line, down.line].join()) return

@@ -1,10 +1,10 @@
-/** One's own microphone and picture. They outlast a lost line. */
+/** The user's microphone and video tracks. They survive a reconnection. */
 import type { Source } from './connection.ts'
 
 export interface Picture {
   source: Source
   large: MediaStreamTrack
-  /** A copy, so that what is done to make it small does not touch the other. */
+  /** A clone, so that downscaling it does not affect the large track. */
   small: MediaStreamTrack
 }
 
@@ -13,7 +13,7 @@ export class Own {
   picture: Picture | null = null
   isMuted = true
   readonly #changed: () => void
-  /** The camera that is back when a shared screen ends, or a locked phone is opened. */
+  /** The camera to restore when screen sharing ends or the phone is unlocked. */
   #camera: Source | null = null
   #turns: Record<'sound' | 'picture', Promise<unknown>> = { sound: Promise.resolve(), picture: Promise.resolve() }
   #hasStopped = false
@@ -22,7 +22,7 @@ export class Own {
     this.#changed = changed
   }
 
-  /** One change at a time: a tap may come while the question for leave is still open. */
+  /** Runs changes in sequence, because the user may tap again while a permission prompt is open. */
   #inTurn(of: 'sound' | 'picture', work: () => Promise<void>): Promise<void> {
     const done = this.#turns[of]
       .then(() => (this.#hasStopped ? undefined : work()))
@@ -47,7 +47,7 @@ export class Own {
   setPicture(source: Source | null): Promise<void> {
     return this.#inTurn('picture', async () => {
       const before = this.picture?.source
-      // A phone opens one camera at a time.
+      // A phone can open only one camera at a time.
       if (source === null || (source.shows === 'camera' && before?.shows === 'camera')) this.#put(null)
       if (source === null) return void (this.#camera = null)
       try {
@@ -72,7 +72,7 @@ export class Own {
     this.picture = picture
   }
 
-  /** Opens again what the device has taken away, once the page is seen. */
+  /** Reopens tracks that the device has ended, once the page is visible. */
   mend(): void {
     const mended = this.#inTurn('picture', async () => {
       const hasEnded = this.picture?.large.readyState === 'ended'

@@ -1,4 +1,4 @@
-/** What a picture can come from. */
+/** Video sources: camera, screen and canvas. */
 import type { Source } from './connection.ts'
 
 function pictureOf(stream: MediaStream, hint: 'motion' | 'detail'): MediaStreamTrack {
@@ -8,7 +8,7 @@ function pictureOf(stream: MediaStream, hint: 'motion' | 'detail'): MediaStreamT
   return track
 }
 
-/** @param which the front or the back of a phone, or the `deviceId` of one camera among several; once that is unplugged, any */
+/** @param which a phone's front or back camera, or a specific `deviceId`. Falls back to any camera if that one is unplugged. */
 export const camera = (which: 'user' | 'environment' | { deviceId: string } = 'user'): Source => ({
   shows: 'camera',
   async open() {
@@ -23,21 +23,21 @@ export const camera = (which: 'user' | 'environment' | { deviceId: string } = 'u
   },
 })
 
-/** Phones cannot. */
+/** Returns whether the browser supports screen sharing. Phones do not. */
 export const canShareScreen = (): boolean => 'mediaDevices' in navigator && 'getDisplayMedia' in navigator.mediaDevices
 
-/** Set it within the tap that asks for it. */
+/** Set this source inside a click handler, because the browser requires a user gesture. */
 export const sharedScreen = (): Source => ({
   shows: 'screen',
   open: async () => pictureOf(await navigator.mediaDevices.getDisplayMedia({ video: { height: { max: 1080 }, frameRate: 5 } }), 'detail'),
 })
 
-/** Whatever is drawn on a canvas, now and later. */
+/** Streams a canvas, including later changes. */
 export const drawing = (canvas: HTMLCanvasElement): Source => ({
   shows: 'document',
   open() {
     const track = pictureOf(canvas.captureStream(5), 'detail')
-    // A canvas that stands still sends nothing, and whoever comes later would see nothing.
+    // Redraw regularly. An unchanged canvas sends no frames, so late joiners would see nothing.
     const timer = setInterval(() => {
       if (track.readyState === 'ended') clearInterval(timer)
       else canvas.getContext('2d')?.drawImage(canvas, 0, 0)

@@ -1,6 +1,7 @@
 /**
- * The rows behind each fact; its number is how many they are. They are those of the unit and of all that stands below it, ended ones too: what a branch did
- * until it was merged stays where it stood, and counts once. Nothing here reads more than the unit itself may, so all three who take part get the same.
+ * Queries for the rows behind each fact. The value of a fact is its row count.
+ * The rows cover the unit and all organisations below it, including dissolved ones: the records of a merged branch stay with that branch
+ * and count once. The queries read only data that the unit itself may read, so office, experts and unit get the same values.
  */
 import type { z } from 'zod'
 import type { Fact, FactRow } from '#contract/appraisal/facts'
@@ -15,7 +16,7 @@ interface Asked {
   ctx: Context
   year: number
   first: string
-  /** The last day of the year, or today while it runs. */
+  /** The last day of the year, or today for the current year. */
   last: string
   /** SQL: is the organisation `o` the unit or below it? */
   isInside: RawBuilder<boolean>
@@ -24,7 +25,10 @@ type Source = (asked: Asked) => Promise<Row[]>
 
 const say = (zh: RawBuilder<unknown>, en: RawBuilder<unknown>) => sql`jsonb_build_object('zh', ${zh}, 'en', ${en})`
 
-/** @param rows of the organisation `o`: `day`, `what`, `lacks`, and `kinds` where facts tell them apart */
+/**
+ * Builds a source that runs a subquery for each organisation.
+ * @param rows selects `day`, `what` and `lacks` (true for a shortcoming) for organisation `o`, plus `kinds` if facts filter by kind
+ */
 const each =
   (rows: (asked: Asked) => RawBuilder<unknown>): Source =>
   (asked) =>
@@ -32,7 +36,7 @@ const each =
       select o.short_name as organisation_name, r.* from organisations.organisation o cross join lateral (${rows(asked)}) r
       where ${asked.isInside} and o.kind <> 'GROUP' order by o.path`)
 
-/** A period counts once it is met or missed: what may still be done, or recorded, is held against nobody. */
+/** A duty period counts only once it is met or missed. A duty that can still be done or recorded does not lower the score. */
 const duties: Source = async ({ ctx, year, isInside }) => {
   const ids = await ctx.query(sql<{ id: string }>`select id from organisations.organisation o where ${isInside}`)
   const organisations = await factsOf(
@@ -55,7 +59,7 @@ const duties: Source = async ({ ctx, year, isInside }) => {
 
 const kindsInWords = JSON.stringify(gatheringKinds, [...Object.keys(gatheringKinds), 'zh', 'en'])
 
-/** A title may name somebody, so a row says what kind it was and how many came. */
+/** A title may contain a person's name, so a row shows only the kind of gathering and the attendance. */
 const gatherings = each(
   ({ first, last }) => sql`
     select g.held_on as day, not bool_and(s.valid) as lacks, array[g.id] as gathering_ids,
@@ -85,7 +89,7 @@ const terms = each(
     where t.organisation_id = o.id and start_on <= ${last} and ${livesOn(last)} order by seq desc limit 1`,
 )
 
-/** Each month that has ended, from the first for which the book has dues; whose they were is not read. A merger makes one book of two. */
+/** One row per completed month, starting at the first month with dues in the ledger. Payers are not read. A merger combines two ledgers. */
 const duesMonths = each(
   ({ ctx, first, last }) => sql`
     with paid as (
@@ -100,7 +104,7 @@ const duesMonths = each(
       and (o.dissolved_on is null or o.dissolved_on > ends)`,
 )
 
-/** Those verified in the year, and those whose time ran out in it or before without being reported done. */
+/** Rectifications verified in the year, and those that fell due in or before the year and were not reported as done. */
 const rectifications = each(
   ({ ctx, first, last }) => sql`
     select coalesce(k.closed_on, t.due_on) as day, k.closed_on is null or k.closed_on > ${last} as lacks,
@@ -118,7 +122,7 @@ const admissions = each(
     where w.county = o.county and w.organisation_id = o.id and admitted_on between ${first} and ${last}`,
 )
 
-/** Of those who are still away. */
+/** Floating members who are still away. */
 const floating = each(
   ({ first, last }) => sql`
     select out_on as day, not p.took_part as lacks,
@@ -179,7 +183,10 @@ const queries: Readonly<Record<Fact, readonly [Source, Test]>> = {
   guestGatherings: [guests, all],
 }
 
-/** The records of one unit in one year. @returns the rows of a fact; what several facts share is read once */
+/**
+ * Creates a reader for one unit's records in one year.
+ * @returns a function that gives the rows of a fact; a query shared by several facts runs once
+ */
 export function recordsOf(ctx: Context, unitPath: string, year: number): (fact: Fact) => Promise<Row[]> {
   const [today, end] = [dayOf(ctx.now), yearEnd(year)]
   const asked = { ctx, year, first: `${year}-01-01`, last: today < end ? today : end, isInside: new Scope(unitPath).covers(sql`o.path`) }

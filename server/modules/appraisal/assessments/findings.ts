@@ -1,4 +1,4 @@
-/** Findings 认定: what people say of an indicator, each with a reason that the unit reads. */
+/** Findings (认定): indicator values that a person decides. Each has a reason that the unit can read. */
 import type { BodyOf } from '#contract/operation'
 import type { putFinding } from '#contract/appraisal/results'
 import { domainError, type Context, insert, isOneOf, type RawBuilder, Scope, checkIdempotency, sql, validationError } from '#platform'
@@ -6,12 +6,12 @@ import { type Finding, formatPoints } from '#rules'
 import type { Sitting } from './sessions/lifecycle.ts'
 import { type Assessment, officeOf, type Session } from './read.ts'
 
-/** The oldest first. */
+/** Lists a session's findings, oldest first. */
 export const findingsOf = (ctx: Context, { county, id }: Session) =>
   ctx.query(sql<Finding & { accountId: string; byName: string }>`
     select code, value, reason, by_appeal, account_id, by_name from assessments.finding where county = ${county} and session_id = ${id} order by place`)
 
-/** The session must be held by the transaction. */
+/** Appends a finding. The caller must have locked the session. */
 export async function addFinding(ctx: Context, { session, assessment }: Sitting, id: string, finding: Finding): Promise<void> {
   const { county, id: sessionId, path } = session
   const by = { accountId: ctx.account.id, byName: ctx.account.name }
@@ -20,7 +20,7 @@ export async function addFinding(ctx: Context, { session, assessment }: Sitting,
   ctx.happened('assessments.finding.made', officeOf(assessment), sessionId)
 }
 
-/** SQL: is the account `a` that of somebody who is a member of the unit, or holds a post in it? Under whatever account. */
+/** SQL condition: the owner of account `a` is a member of the unit or has a post in it, under any of their accounts. */
 export function belongsTo({ path }: Session): RawBuilder<boolean> {
   const unit = new Scope(path)
   const holders = sql`array(
@@ -29,7 +29,7 @@ export function belongsTo({ path }: Session): RawBuilder<boolean> {
   return sql<boolean>`(${isOneOf({ accounts: holders })} or exists (select from members.member m where m.id = a.subject_id and ${unit.covers(sql`m.path`)}))`
 }
 
-/** @throws DomainError SAME_PERSON */
+/** @throws DomainError SAME_PERSON if the caller belongs to the assessed unit */
 export async function refuseOwnUnit(ctx: Context, session: Session): Promise<void> {
   if ((await ctx.find(sql`select from platform.account a where a.id = ${ctx.account.id} and ${belongsTo(session)}`)) === undefined) return
   throw domainError(
@@ -39,7 +39,7 @@ export async function refuseOwnUnit(ctx: Context, session: Session): Promise<voi
   )
 }
 
-/** @throws DomainError WRONG_STATE */
+/** @throws DomainError WRONG_STATE if the assessment has not begun or is closed */
 export function mustBeUnderWay({ state }: Assessment): void {
   if (state === 'CLOSED')
     throw domainError('WRONG_STATE', '这次考核已经结束，结果不能再改。', 'This assessment is closed, and no result changes any more.')
@@ -47,7 +47,10 @@ export function mustBeUnderWay({ state }: Assessment): void {
     throw domainError('WRONG_STATE', '第一场考核会开始以后才能办理。', 'This is done once the first session has begun.')
 }
 
-/** @throws DomainError INVALID, WRONG_STATE, SAME_PERSON, ID_TAKEN */
+/**
+ * Records a deduction, bonus or veto for an indicator without a formula.
+ * @throws DomainError INVALID, WRONG_STATE, SAME_PERSON, ID_TAKEN
+ */
 export async function find(ctx: Context, sitting: Sitting, id: string, body: BodyOf<typeof putFinding>): Promise<void> {
   const { session, assessment } = sitting
   const before = await ctx.find(sql<typeof body & { sessionId: string }>`

@@ -1,4 +1,4 @@
-/** Assessments 年终考核: a scheme, panels, sessions by video, results. */
+/** Year-end assessments (年终考核): scoring schemes, expert panels, video sessions and results. */
 import { caseStepsHook } from '#modules/core/cases'
 import { followingMoves } from '#modules/directory/organisations'
 import { calendarEntriesHook } from '#modules/portal/papers'

@@ -1,4 +1,4 @@
-/** From the records of a unit to what its indicators find, and back to the rows. */
+/** Computes indicator values from a unit's records, and lists the rows behind each value. */
 import type { z } from 'zod'
 import type { Scheme } from '#contract/appraisal/assessments'
 import { type FactQuery, type FactRows, factsIn, type UnitStanding } from '#contract/appraisal/facts'
@@ -11,19 +11,22 @@ import { type Assessment, type Session, whenOf } from './read.ts'
 type Indicator = z.output<typeof Scheme>['indicators'][number]
 type Records = ReturnType<typeof recordsOf>
 
-/** @throws Mistake */
+/** @throws `Mistake` if the formula is invalid */
 export const formulaOf = ({ kind, formula = '' }: Indicator) => compile(formula, kind === 'VETO' ? 'yes/no' : 'number')
 
 const computed = ({ indicators }: z.output<typeof Scheme>) => indicators.filter(({ formula }) => formula !== undefined)
 const factsOf = (scheme: z.output<typeof Scheme>) => [...new Set(computed(scheme).flatMap(({ formula }) => factsIn(formula)))]
 
-/** A share from 0 to 1, points, or yes and no, as `Measured` has them. Half up; what the machine adds to a decimal fraction is taken off first. */
+/**
+ * Converts a formula result (a share from 0 to 1, points, or yes/no) to the units of `Measured`. Removes floating-point error, then rounds
+ * half up.
+ */
 function inHundredths({ kind }: Indicator, value: number | null): number | null {
   if (value === null || kind === 'VETO') return value
   return Math.round(Number(Math.min(Math.max(value * (kind === 'RECORDS' ? fullMarks : 100), 0), fullMarks).toFixed(6)))
 }
 
-/** In a draft a formula may have a mistake; it finds nothing. */
+/** Evaluates an indicator's formula. Returns null for an invalid formula, which a draft may contain. */
 function foundBy(indicator: Indicator, figures: Figures): number | null {
   try {
     return inHundredths(indicator, formulaOf(indicator)(figures))
@@ -39,19 +42,22 @@ export async function measureBy(scheme: z.output<typeof Scheme>, records: Record
 }
 
 /**
- * What the records show now: by the code of each indicator that has a formula what it finds, and by the name of each fact its number (a code has no small
- * letters). So whoever keeps it keeps the figures it was made of.
+ * Measures a unit from its current records. The result maps the code of each indicator with a formula to its value, and each fact name to
+ * its count, so a stored result includes its inputs. The keys cannot collide, because codes have no lower-case letters.
  */
 export const measure = (ctx: Context, { scheme, year }: Assessment, { path }: Session): Promise<Measured> =>
   measureBy(scheme, recordsOf(ctx, path, year))
 
-/** As the session has kept it, or until then as the records are. */
+/** Returns a unit's score from the session's frozen measurements, or from current records if none are frozen yet. */
 export async function standingOf(ctx: Context, assessment: Assessment, session: Session): Promise<z.output<typeof UnitStanding>> {
   const measured = session.measured ?? (await measure(ctx, assessment, session))
   return { measured, isFrozen: session.measured !== null, reckoning: reckon(assessment.scheme, measured, [], whenOf(assessment)) }
 }
 
-/** The rows of a fact as the records are now: what lacks first, then by day. @throws DomainError INVALID for one that the scheme does not read */
+/**
+ * Lists the current rows of a fact: shortcomings first, then by day.
+ * @throws DomainError INVALID if the scheme does not use the fact
+ */
 export async function listFactRows(
   ctx: Context,
   { scheme, year }: Assessment,

@@ -1,4 +1,4 @@
-/** An assessment and its sessions, as each of the three who take part may reach them: the office, an expert, the unit. */
+/** Loads assessments and sessions, with the access checks for each participant: the office, an expert or the unit. */
 import type { z } from 'zod'
 import type { Assessment as Shown, sessionStates } from '#contract/appraisal/assessments'
 import { holds, roleNames } from '#contract/roles'
@@ -26,7 +26,7 @@ export interface Session {
   item: string | null
   sample: z.output<typeof Sample> | null
   leaderId: string | null
-  /** Without the stretch that is running: see `heldSecondsOf`. */
+  /** Excludes the interval that is currently running; see `heldSecondsOf`. */
   heldSeconds: number
   runningSince: string | null
   version: number
@@ -37,20 +37,23 @@ export interface Seat {
   name: string
   chairs: boolean
   recusedAt: string | null
-  /** The office went on without them. */
+  /** The office continued without this expert's score. */
   missed: boolean
 }
 
-/** Whoever changes a record holds it, so that two changes come one after the other. */
+/** Set `lock` before changing a record, so that concurrent changes run in sequence. */
 interface Holding {
   lock?: boolean
 }
 const held = ({ lock }: Holding) => (lock === true ? sql`for no key update` : sql``)
 
-/** The rules are read as on the last day of the year that is assessed, where the assessing organisation is. */
+/** Rules are read as of the last day of the assessed year, for the assessing organisation's county. */
 export const whenOf = ({ year, county }: Assessment): RuleContext => ({ on: yearEnd(year), at: county })
 
-/** @param office the organisation that assesses @throws DomainError NOT_FOUND */
+/**
+ * @param office the assessing organisation
+ * @throws DomainError NOT_FOUND
+ */
 export const getAssessment = (ctx: Context, office: Pick<Node, 'county' | 'id'>, id: string, holding: Holding = {}): Promise<Assessment> =>
   ctx.get(sql<Assessment>`
     select * from assessments.assessment where county = ${office.county} and id = ${id} and organisation_id = ${office.id} ${held(holding)}`)
@@ -62,13 +65,16 @@ export const assessmentOf = (ctx: Context, { county, assessmentId }: Session): P
 /** SQL: the unit of the session `s` was merged or dissolved before it began. Such a session is never held. */
 export const isVoid = sql`(s.state = 'WAITING' and exists (select from organisations.organisation o where o.id = s.unit_id and o.dissolved_on is not null))`
 
-/** In the order of areas; none that is void. */
+/** Lists the sessions that are not void, ordered by area. */
 export const sessionsOf = (ctx: Context, { county, id }: Assessment): Promise<Session[]> =>
   ctx.query(
     sql<Session>`select * from assessments.session s where county = ${county} and assessment_id = ${id} and not ${isVoid} order by area_code, unit_name`,
   )
 
-/** A session for the office that assesses. @throws DomainError NOT_FOUND */
+/**
+ * Loads a session for the assessing office.
+ * @throws DomainError NOT_FOUND
+ */
 export async function getSession(ctx: Context, office: Pick<Node, 'county' | 'id'>, id: string, holding: Holding = {}) {
   const session = await ctx.get(
     sql<Session>`select * from assessments.session where county = ${office.county} and id = ${id} ${held(holding)}`,
@@ -76,7 +82,10 @@ export async function getSession(ctx: Context, office: Pick<Node, 'county' | 'id
   return { session, assessment: await getAssessment(ctx, office, session.assessmentId) }
 }
 
-/** A session for an expert who has a seat in it and has not stood aside. @throws DomainError NOT_FOUND */
+/**
+ * Loads a session for an expert who has a seat in it and is not recused.
+ * @throws DomainError NOT_FOUND
+ */
 export async function getSeated(ctx: Context, office: Node, id: string, holding: Holding = {}) {
   const found = await getSession(ctx, office, id, holding)
   const seat = (await seatsOf(ctx, found.session)).find(({ accountId, recusedAt }) => accountId === ctx.account.id && recusedAt === null)
@@ -84,7 +93,10 @@ export async function getSeated(ctx: Context, office: Node, id: string, holding:
   return { ...found, seat }
 }
 
-/** A session for its unit, which sees no draft. @throws DomainError NOT_FOUND */
+/**
+ * Loads a session for the assessed unit. Draft assessments are hidden.
+ * @throws DomainError NOT_FOUND
+ */
 export async function getAssessed(ctx: Context, unit: Node, id: string, holding: Holding = {}) {
   const session = await ctx.get(sql<Session>`select * from assessments.session where unit_id = ${unit.id} and id = ${id} ${held(holding)}`)
   const assessment = await assessmentOf(ctx, session)
@@ -92,12 +104,12 @@ export async function getAssessed(ctx: Context, unit: Node, id: string, holding:
   return { session, assessment }
 }
 
-/** The chair first; also who stood aside. */
+/** Lists a session's seats, chair first, including recused experts. */
 export const seatsOf = (ctx: Context, { county, id }: Session): Promise<Seat[]> =>
   ctx.query(sql<Seat>`
     select account_id, name, chairs, recused_at, missed from assessments.seat where county = ${county} and session_id = ${id} order by chairs desc, name, account_id`)
 
-/** The last score of each expert who has not stood aside. In the scope of a unit there are none. */
+/** Lists the latest score of each expert who is not recused. Returns no rows in a unit's scope. */
 export const scoresThatCount = (ctx: Context, { county, id }: Session) =>
   ctx.query(sql<{ accountId: string; turn: number; marks: Marks; reasons: Record<string, string> }>`
     select distinct on (s.account_id) s.account_id, s.turn, s.marks, s.reasons
@@ -115,7 +127,6 @@ export const listAssessed = (ctx: Context, unit: Node) =>
     from assessments.session s join assessments.assessment a on a.county = s.county and a.id = s.assessment_id
     where s.unit_id = ${unit.id} and a.state <> 'DRAFT' order by a.year desc, a.path desc`)
 
-/** What of it is shown. */
 export const present = ({
   id,
   organisationId,
@@ -136,8 +147,8 @@ export const present = ({
   version,
 })
 
-/** Where its events are written: at the office, so that nothing of them shows on the screens of others. */
+/** The node at which an assessment's events are recorded. It is the office, so the events stay off other organisations' screens. */
 export const officeOf = ({ organisationId, county, path }: Assessment) => ({ id: organisationId, county, path })
 
-/** The roles that answer for a unit. */
+/** The roles that represent a unit in an assessment. */
 export const answering = roleNames.filter((role) => holds(role, 'answer:assessment', true))

@@ -1,7 +1,7 @@
 /**
- * A county assesses three units, from the moment their scores are settled until the archive. The tests follow one another as the story does.
+ * A county assesses three units, from settled scores to the archive. The tests run in order and share state.
  *
- * Seen to fail: with the mean of a panel rounded down, which only the recount finds.
+ * Only the recount test catches this mutation: rounding a panel's mean down.
  */
 import { generateKeyPairSync, randomUUID, sign } from 'node:crypto'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -48,7 +48,7 @@ const scheme: z.output<typeof Scheme> = {
 }
 
 let testApp: TestApp
-/** Of the county: who finds, who tells, who also sat in the panel, who is a member of the first unit, and who had no hand in anything. */
+/** County staff: one records findings, one releases results, one sat on the panel, one belongs to the first unit, one is uninvolved. */
 let finder: Person, teller: Person, sitter: Person, fellow: Person, other: Person
 let secretary: Person, recorder: Person, second: Person, town: Person, expert: Person
 let experts: string[]
@@ -126,7 +126,7 @@ describe('findings', () => {
     body: { code, value, reason: '7月因台账不实被通报' },
   })
 
-  test('are made only where no formula and no panel decides, up to the weight, and by nobody of the unit', async () => {
+  test('are rejected for formula or rubric indicators, above the weight, or from a member of the unit', async () => {
     for (const [code, value, path] of [
       ['1.1', 100, 'body.code'],
       ['2', 100, 'body.code'],
@@ -148,8 +148,8 @@ describe('findings', () => {
   })
 })
 
-describe('telling', () => {
-  test('waits on 今天 of the office, which sees bands in the order of areas and no totals; the unit sees nothing yet', async () => {
+describe('releasing results', () => {
+  test('is a task for the office, which sees bands by area without totals; the unit sees nothing yet', async () => {
     expect(await tasksOf(teller, 'assessments.tell')).toMatchObject([{ note: { zh: '甲村党支部、乙村党支部' } }])
     const { items } = await teller.call(contract.listResults, { params: office })
     expect(items.map(({ unitName, state, band }) => [unitName, state, band])).toEqual([
@@ -162,7 +162,7 @@ describe('telling', () => {
     expect(await secretary.refusal(contract.getOwnResultPaper, { params: atUnit('first') })).toMatchObject({ code: 'WRONG_STATE' })
   })
 
-  test('is refused before scores are settled, and when something has changed since the office read it', async () => {
+  test('is rejected before scores are settled, or if the result changed after the office read it', async () => {
     const only = (unit: Unit, seen: number) => ({ params: office, body: { units: [{ sessionId: sessions[unit], seen }] } })
     expect((await teller.refusal(contract.tellResults, only('third', 0))).detail).toContain('甲镇党委的评分还没有定')
     const { seen } = await teller.call(contract.getResult, { params: atOffice('second') })
@@ -170,7 +170,7 @@ describe('telling', () => {
     expect(await teller.refusal(contract.tellResults, only('second', seen))).toMatchObject({ code: 'STALE_VERSION' })
   })
 
-  test('gives the unit its result point by point, once, with words that nobody had to type', async () => {
+  test('gives the unit one version with a generated explanation for each line', async () => {
     const params = atOffice('first')
     const { draft, seen } = await teller.call(contract.getResult, { params })
     expect(draft).toMatchObject({
@@ -198,7 +198,7 @@ describe('telling', () => {
     expect((await recorder.call(listNotifications)).items.map(({ title }) => title.zh)).toContain('2025年度考核的结果已反馈')
   })
 
-  test('tells no mark of a single expert, on the page or on paper, and nothing to another unit, not even to the one above', async () => {
+  test('reveals no individual mark in the API or PDF, and nothing to other units, including the parent', async () => {
     const { text } = readPdf((await secretary.call(contract.getOwnResultPaper, { params: atUnit('first') })) as Buffer)
     expect(text).toMatch(/甲村党支部：你单位的考核等次为“较好”，总分85\.23分.*党费月月按时.*2026年3月9日前.*7月因台账不实被通报/)
     expect(`${text}${JSON.stringify(await own())}`).not.toMatch(
@@ -213,7 +213,7 @@ describe('telling', () => {
         expect([403, 404]).toContain((await who.ask(operation, { params: { organisationId, sessionId: sessions.first } })).status)
   })
 
-  test('cannot be changed or removed by anything that answers a request', async () => {
+  test("a request's transaction cannot update a result or delete a finding", async () => {
     const post = { id: teller.postId, role: 'ORG_DEPARTMENT' as const, node: testApp.node('甲县委'), from: '2026-01-01', until: null }
     const changed = await transact(testApp.app.pool, (outer) =>
       outer.as(onBehalfOf({ id: teller.accountId }, post), async (ctx) => [
@@ -229,7 +229,7 @@ describe('telling', () => {
 describe('an appeal', () => {
   let caseId = ''
 
-  test('names a line that lost something, once, and is offered nowhere else', async () => {
+  test('is allowed once per line that lost points, and is not listed among the procedures to open', async () => {
     const against = (code: string, number = 1, unit: Unit = 'first') =>
       appealAgainst({ ...atUnit('first'), sessionId: sessions[unit] }, number, code, '不对')
     expect((await secretary.refusal(openCase, against('1.2'))).detail).toContain('没有失分')
@@ -242,7 +242,7 @@ describe('an appeal', () => {
     expect(codes.filter((code) => code.startsWith('assessment'))).toEqual([])
   })
 
-  test('waits for others: nobody who scored, found or told, or belongs to the unit', async () => {
+  test('cannot be decided by a user who scored, made a finding, released the result or belongs to the unit', async () => {
     expect(await titlesOf(other, 'cases.handle')).toEqual(['考核申诉：待复核'])
     const params = { organisationId: office.organisationId, caseId, entryId: randomUUID() }
     const step = { params, body: { step: 'reject', answers: { reason: '不同意' }, seen: 1 } }
@@ -255,7 +255,7 @@ describe('an appeal', () => {
     expect(await late.refusal(takeStep, step)).toMatchObject({ code: 'SAME_PERSON' })
   })
 
-  test('that is upheld corrects the line, never for the worse, in a new version that says what changed and why', async () => {
+  test('when upheld, can only improve the line, and the new version lists the changes and reasons', async () => {
     const uphold = (corrected: number) =>
       decide(other, office.organisationId, caseId, 'uphold', { corrected, reason: '通报的确是别的支部' })
     await expect(uphold(5)).rejects.toThrow('原来扣4分')
@@ -276,7 +276,7 @@ describe('an appeal', () => {
     expect(await titlesOf(secretary, 'cases.handle')).toEqual(['考核整改：整改中'])
   })
 
-  test('goes to the superior where everybody in the office had a hand in it; there a veto is lifted', async () => {
+  test('goes to the superior when all office staff were involved, and the superior can lift a veto', async () => {
     const above = await testApp.signIn('ORG_DEPARTMENT', '省委', { name: '省里人' })
     const holders = await testApp.inside((ctx) => holdersOf(ctx, office.organisationId, ['ORG_DEPARTMENT']))
     const { county } = testApp.node('甲县委')
@@ -292,8 +292,8 @@ describe('an appeal', () => {
   })
 })
 
-describe('when an expert turns out to be the brother of the secretary', () => {
-  test('the result is not final while the panel is at work; then it is told again, and the time to appeal begins anew', async () => {
+describe('a recusal after the result was released', () => {
+  test('reopens the result; the new release restarts the appeal period', async () => {
     await acceptResult(secretary, atUnit('first'))
     expect(await own()).toMatchObject({ state: 'FINAL', appealUntil: null })
     expect(await tasksOf(secretary, 'assessments.read')).toEqual([])
@@ -316,10 +316,10 @@ describe('when an expert turns out to be the brother of the secretary', () => {
   })
 })
 
-describe('what is to be put right', () => {
+describe('rectification', () => {
   const mending = async () => (await own()).mending.map(({ code, state, stands }) => [code, state, stands?.zh])
 
-  test('is shown by the records where a formula gives it, and reported in a sentence where none does', async () => {
+  test('is verified from records for a formula indicator, and by a short report for the others', async () => {
     expect(await mending()).toEqual([
       ['1.1', 'OPEN', '按2026年的记录，做到了0%。'],
       ['2', 'OPEN', undefined],
@@ -360,7 +360,7 @@ describe('what is to be put right', () => {
 describe('closing', () => {
   let files: Map<string, Buffer>
 
-  test('waits until the last day for an appeal is over; a mark of the panel is corrected on that day', async () => {
+  test('is rejected until the appeal period ends; an appeal on the last day can correct a panel mark', async () => {
     await settle('third', { '1.1': 3333, '1.2': 6667 }, [5001, 6000, 7000])
     await makeFinding(finder, atOffice('third'), '4', 300, '获省级表彰')
     await tellAll(teller, office)
@@ -378,9 +378,9 @@ describe('closing', () => {
     expect(await titlesOf(teller, 'assessments.close')).toHaveLength(1)
   })
 
-  test('ends the posts of experts, and nothing changes any more', async () => {
+  test("ends the experts' posts and blocks further changes", async () => {
     files = await closeAndArchive(teller, office)
-    // It names who gave which mark.
+    // The archive shows which expert gave each mark.
     expect(await fellow.refusal(contract.getAssessmentArchive, { params: office })).toMatchObject({ code: 'SAME_PERSON' })
     await teller.call(contract.closeAssessment, { params: office, body: {} })
     expect(await testApp.inside((ctx) => holdersOf(ctx, office.organisationId, ['EXPERT']))).toEqual([])
@@ -388,18 +388,18 @@ describe('closing', () => {
     expect(await tasksOf(teller, 'assessments.')).toEqual([])
   })
 
-  test('every version that was told is what other code counts from the raw rows', async () => {
+  test('every released version matches an independent recount from the raw rows', async () => {
     const all = await testApp.inside((ctx) => recount(ctx))
     expect(all).toHaveLength(7)
     for (const { told, counted } of all) expect(told).toEqual(counted)
   })
 
-  test('a unit is shown the rows of its result and no score; another is shown none', async () => {
+  test('row-level security shows a unit its result rows but no scores, and shows other units nothing', async () => {
     const shown = async (name: string) => (await tablesShownIn(testApp, testApp.node(name).path)).join(' ')
     expect([await shown(units.first), await shown('丙村党支部')]).toEqual(['acceptance appeal finding mending result seat session', ''])
   })
 
-  test('the archive holds everything, units in the order of areas', () => {
+  test('the archive contains all results, scores, appeals and letters, ordered by area', () => {
     const rows = (name: string) => JSON.parse(String(files.get(name))) as Record<string, unknown>[]
     expect(rows('6_结果/各版结果.json').map((row) => `${String(row['unit_name'])}${String(row['number'])}`)).toEqual(
       '甲村党支部1 甲村党支部2 甲村党支部3 乙村党支部1 乙村党支部2 甲镇党委1 甲镇党委2'.split(' '),
@@ -408,7 +408,7 @@ describe('closing', () => {
     expect([...files.keys()].filter((name) => name.endsWith('.pdf'))).toHaveLength(7)
   })
 
-  test('one changed byte in any file of it is found, and so is whoever signs it anew', () => {
+  test('verification detects one changed byte in any archive file, and a signature by another key', () => {
     const { signers } = testApp.app.services.secrets
     expect(faultsOfArchive(files, signers)).toEqual([])
     for (const [name, content] of files) {

@@ -1,4 +1,4 @@
-/** A session from its beginning to settled marks, and its bad luck. */
+/** Tests a session from its start to settled marks, including failures on the way. */
 import { randomUUID } from 'node:crypto'
 import sharp from 'sharp'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
@@ -32,7 +32,7 @@ beforeAll(async () => {
 })
 afterAll(() => testApp.close())
 
-/** An assessment of a year of its own, with one session whose time has come. */
+/** Creates an assessment with one session that is due to start. Moves the previous test's assessment to another year. */
 async function plant(experts: readonly Person[], scheme = plainScheme) {
   const [by, unit] = [testApp.node('甲镇党委'), testApp.node('甲村党支部')]
   const { assessmentId, sessionId } = await testApp.inside(async (ctx) => {
@@ -61,7 +61,7 @@ const ofUnitAtOffice = async () =>
   testApp.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '本单位', memberId: (await testApp.addMembers('甲村党支部', 1))[0] ?? '' })
 const both = (mark: number) => ({ marks: { 1: mark, 2: mark } })
 
-test('evidence opens only to a seat while the assessment is open, the unit sees who opened what, and the sample is drawn once', async () => {
+test('only panel experts open evidence, until the assessment closes; the unit sees each access; the sample is drawn once', async () => {
   const [unit, other] = [testApp.node('甲村党支部'), testApp.node('乙村党支部')]
   const hold = async (branch: typeof unit) =>
     (await holdThemeDay(await testApp.signIn('RECORDER', branch), await testApp.signIn('BRANCH_SECRETARY', branch), branch)).gatheringId
@@ -119,7 +119,7 @@ test('evidence opens only to a seat while the assessment is open, the unit sees 
   expect(await second.refusal(contract.getEvidenceRecord, { params, query })).toMatchObject({ code: 'ASSESSMENT_CLOSED' })
 })
 
-test('the video is for the panel, the unit and the office while the session lasts; who stands aside leaves it', async () => {
+test('only the panel, the unit and the office can join the video during the session; a recused expert is removed', async () => {
   const { params, ofOffice, ofUnit } = await plant([chair, second, third])
   const entering = { params: { roomId: params.sessionId }, body: { watches: false } }
   const strangers = [
@@ -151,7 +151,7 @@ test('the video is for the panel, the unit and the office while the session last
   expect(await secretary.refusal(enterRoom, entering)).toMatchObject({ code: 'ROOM_ENDED' })
 })
 
-test('the chair begins on its day, another expert once its time has come, and nobody without a seat', async () => {
+test('the chair can begin on the day, other experts from the start time, and users without a seat never', async () => {
   const { params } = await plant([chair, second, third])
   const startAt = (at: Date) =>
     testApp.inside((ctx) => ctx.query(sql`update assessments.session set starts_at = ${at} where id = ${params.sessionId}`))
@@ -171,7 +171,7 @@ test('the chair begins on its day, another expert once its time has come, and no
   expect(await refusedStep(chair, params, 'BEGIN')).toBe('WRONG_STATE')
 })
 
-test('a line drops in the middle: the time lost does not count, and the unit follows the agenda', async () => {
+test('interrupted time is not counted, and the unit sees the current agenda item', async () => {
   const { params, ofUnit } = await plant([chair, second, third])
   expect(await tasksOf(secretary, params)).toEqual([])
   await takeSessionStep(chair, params, 'BEGIN')
@@ -195,7 +195,7 @@ test('a line drops in the middle: the time lost does not count, and the unit fol
   expect(await tasksOf(secretary, params)).toEqual([])
 })
 
-test('nobody sees a mark or a note of another, nor anything computed from it, before all have given theirs', async () => {
+test('marks, notes and values derived from them stay private until all experts have submitted', async () => {
   const { params, ofOffice } = await ended([chair, second, third])
   await second.call(contract.putSessionNote, { params: { ...params, noteId: randomUUID() }, body: { code: '1', text: '台账齐全' } })
   await third.call(contract.putPad, { params, body: { marks: { 1: 7357 }, reasons: {} } })
@@ -203,7 +203,7 @@ test('nobody sees a mark or a note of another, nor anything computed from it, be
   const everything = async () => JSON.stringify([await seen(chair, params), await office.call(contract.listProgress, { params: ofOffice })])
   const before = await everything()
   await giveAllMarks(second, params, 8123)
-  // All that anybody learns is that they have given.
+  // The only visible change is that this expert has submitted.
   const told = new RegExp(`(${second.accountId}[^}]*)"AWAITED","owes":true`, 'g')
   expect(await everything()).toBe(before.replaceAll(told, '$1"GIVEN","owes":false'))
   expect(before).not.toMatch(/台账齐全|:7357/)
@@ -216,7 +216,7 @@ test('nobody sees a mark or a note of another, nor anything computed from it, be
   })
 })
 
-test('a laptop dies: the pad goes on from another device; marks given without a line arrive once and never change', async () => {
+test('draft marks continue on another device; marks submitted offline are stored once and cannot change', async () => {
   const { params } = await ended([chair, second, third])
   await second.call(contract.putPad, { params, body: { marks: { 1: 8800, 2: 100 }, reasons: { 1: '扎实' } } })
   const phone = await second.elsewhere(testApp.app)
@@ -241,7 +241,7 @@ test('a laptop dies: the pad goes on from another device; marks given without a 
   expect(rows).toEqual([both(8800)])
 })
 
-test('a mark that stands out needs a reason before the chair settles what they have seen; what changed and why is shown', async () => {
+test('settling needs a reason for each outlier and the current version; changes are listed with their reasons', async () => {
   const panel = [chair, second, third, fourth, fifth]
   const { params } = await ended(panel)
   await Promise.all(panel.map((expert, n) => giveAllMarks(expert, params, expert === fifth ? 4000 : 8500 + 100 * n)))
@@ -268,7 +268,7 @@ test('a mark that stands out needs a reason before the chair settles what they h
   expect(await fifth.refusal(contract.calibrateMark, late)).toMatchObject({ code: 'WRONG_STATE' })
 })
 
-test('the office goes on without a missing expert while enough are left; their late marks do not count', async () => {
+test("the office can continue without an expert if enough remain, and that expert's late marks are rejected", async () => {
   const { params, missed } = await ended([chair, second, third, fourth])
   const without = ({ accountId }: Person) => ({ params: missed, body: { accountId, reason: '住院' } })
   for (const expert of [second, third]) await giveAllMarks(expert, params, 8000)
@@ -282,7 +282,7 @@ test('the office goes on without a missing expert while enough are left; their l
   expect(await seen(second, params)).toMatchObject({ state: 'SETTLED', calibration: { reckoning: { total: 8100 } } })
 })
 
-test('the office hears whom the marks wait for, once it could go on', async () => {
+test('the office gets a task about missing marks once enough experts have submitted', async () => {
   const { params } = await ended([chair, second, third, fourth])
   for (const expert of [chair, second]) await giveAllMarks(expert, params, 8000)
   expect(await tasksOf(office, params)).toEqual([])
@@ -299,7 +299,7 @@ test('a session that was missed does not hide the next one of its experts', asyn
   expect([await tasksOf(expert, missed.params), await tasksOf(expert, next.params)]).toEqual([['hold'], ['hold']])
 })
 
-test('the office hears of a session that stands still after its day: not ended, too few marks, not settled', async () => {
+test('the office gets a task for an overdue session that is not ended, lacks marks or is not settled', async () => {
   const { params } = await plant([chair, second, third])
   await takeSessionStep(chair, params, 'BEGIN')
   expect(await tasksOf(office, params)).toEqual([])
@@ -319,7 +319,7 @@ test('the office hears of a session that stands still after its day: not ended, 
   )
 })
 
-test('a brother is found after settling: his marks go, and his replacement sees none before giving', async () => {
+test('a recusal after settling drops the marks, and the replacement sees no marks before submitting', async () => {
   const { params, ofOffice } = await plant([chair, second, third])
   await holdSession([chair, second, third], params)
   const { county, path } = testApp.node('甲村党支部')
@@ -345,7 +345,10 @@ test('a brother is found after settling: his marks go, and his replacement sees 
   expect(events.map(({ type }) => type.split('.')[2])).toEqual(['reopened', 'settled', 'settled'])
 })
 
-/** Gives somebody another post. @returns them in it */
+/**
+ * Grants a person another post.
+ * @returns the person acting in that post
+ */
 async function alsoAs(person: Person, role: 'COMMITTEE_ADMIN' | 'RECORDER' | 'AUDITOR', place: string): Promise<Person> {
   const { identity, forget } = testApp.app.services
   const postId = await testApp.inside((ctx) => identity.putPost(ctx, { accountId: person.accountId, role, nodeId: testApp.node(place).id }))
@@ -362,7 +365,7 @@ const addToPool = ({ ofOffice: { assessmentId } }: Planted, { accountId }: Perso
   return testApp.inside((ctx) => ctx.query(insert('assessments.expert', row)))
 }
 
-test('whoever works at the office and belongs to the unit, or sits in its panel, takes nobody out of it and reads no mark there', async () => {
+test('office staff who belong to the unit or its panel cannot remove an expert or read marks as the office', async () => {
   const [fellow, sitter] = [await ofUnitAtOffice(), await testApp.signIn('EXPERT', '甲镇党委', { name: '兼专家' })]
   const planted = await ended([chair, second, third, sitter, fifth])
   const { params, ofOffice, missed } = planted
@@ -381,7 +384,7 @@ test('whoever works at the office and belongs to the unit, or sits in its panel,
   expect(await Promise.all([office, ...parties].map(reads))).toEqual([true, false, false])
 })
 
-test('marks that were given are dropped by their giver, or by two people of whom neither belongs to the unit', async () => {
+test('submitted marks can be dropped by the expert, or by two people from outside the unit', async () => {
   const planted = await plant([chair, second, third, fourth])
   await holdSession([chair, second, third, fourth], planted.params)
   const [fellow, colleague] = [await ofUnitAtOffice(), await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '傅复核' })]
@@ -397,7 +400,7 @@ test('marks that were given are dropped by their giver, or by two people of whom
   expect(await aside()).toBe(2)
 })
 
-test('the seed of a replacement is made with the lot, and nobody is in it who could read the marks at the office', async () => {
+test("a replacement's seed is generated at the draw, and office staff who can read the marks are not candidates", async () => {
   const planted = await plant([chair, second, third])
   const { params, ofOffice, ofUnit } = planted
   await holdSession([chair, second, third], params)
@@ -411,7 +414,7 @@ test('the seed of a replacement is made with the lot, and nobody is in it who co
   expect(await lot()).toMatchObject({ drawnId: fourth.accountId, seed: expect.stringMatching(/^\w{32}$/) })
 })
 
-test('an expert who has come to the unit since the draw gives it no marks; one who left and became an auditor gets no post again', async () => {
+test('an expert who joined the unit after the draw cannot score it; one who left and is an auditor cannot rejoin', async () => {
   const [moved, auditor] = [await testApp.signIn('EXPERT', '甲镇党委'), await testApp.signIn('AUDITOR', '省委')]
   const planted = await ended([chair, second, moved])
   await alsoAs(moved, 'RECORDER', '甲村党支部')
@@ -422,11 +425,11 @@ test('an expert who has come to the unit since the draw gives it no marks; one w
   expect(again).toMatchObject({ code: 'POSTS_SEPARATE' })
 })
 
-test('every walled table shows nothing without a scope or to another unit, and the unit only what is said to it', async () => {
+test('row-level security shows no rows without a scope or to another unit, and only the intended tables to the unit', async () => {
   const { ofOffice, params } = await ended([chair, second, third])
   await second.call(contract.putPad, { params, body: { marks: { 1: 8800 }, reasons: {} } })
   const [{ county, path: ofAll }, { path }] = [testApp.node('甲镇党委'), testApp.node('甲村党支部')]
-  // What no session writes; results.test.ts and appraisal/appraisal.test.ts look at the rows that are really written.
+  // Fill the tables that sessions do not write. results.test.ts and appraisal/appraisal.test.ts check real rows.
   const [inAll, inUnit] = [
     { county, assessmentId: ofOffice.assessmentId },
     { county, sessionId: params.sessionId, path },
@@ -454,7 +457,7 @@ test('every walled table shows nothing without a scope or to another unit, and t
   expect((await tablesShownIn(testApp, path)).join(' ')).toBe('acceptance appeal comment finding mending opening result seat session')
 })
 
-test('a unit that is merged away before its session is on the 今天 of no expert, and its session does not begin', async () => {
+test('the session of a unit that was merged beforehand creates no task and cannot begin', async () => {
   const expert = await testApp.signIn('EXPERT', '甲镇党委')
   const { params, ofUnit, ofOffice } = await plant([expert])
   const endOn = (day: string | null) =>

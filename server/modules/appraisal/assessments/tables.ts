@@ -33,7 +33,7 @@ export const tables: TableDefinition[] = [
   { table: 'assessments.mending', ...byCounty, values: { state: mendingStates } },
 ]
 
-/** Those with a path, which follows an organisation that moves. */
+/** Tables with a `path` column, which must be updated when an organisation moves. */
 export const withPath = [
   'assessments.assessment',
   'assessments.session',

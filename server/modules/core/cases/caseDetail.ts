@@ -1,4 +1,4 @@
-/** A case as it is read from its entries: its life, and the offices that stand on its sides. */
+/** Loads a case with its decrypted entries, its workflow history (`life`) and the office on each side. */
 import { findPlaces, type Office, officesFor, successorOf } from '#modules/directory/agencies'
 import { type Context, DomainError, type Node, type RawBuilder, type Services, sql } from '#platform'
 import { type Answers, type CompiledCondition, isChosen, isOffice, latestOf, type Life, partsOf, type Procedure } from '#procedures'
@@ -13,11 +13,11 @@ export interface Stored {
   procedure: string
   version: number
   areaCode: string
-  /** The party organisation it belongs to, if it is not the matter of a place. */
+  /** The party organisation that owns the case. Null for a case that belongs to an area or to a selected item. */
   organisationId: string | null
-  /** The place that received it first: there it is counted. */
+  /** The office that first received the case. Statistics count the case there. */
   receivedBy: string
-  /** Null once it was erased, and where an organisation asks. */
+  /** Null after erasure, and when the applicant is an organisation. */
   applicantId: string | null
   openedOn: string
   closedOn: string | null
@@ -31,29 +31,29 @@ export interface CaseDetail extends Stored {
   key: Buffer | undefined
   rows: readonly EntryRow[]
   life: Life
-  /** The office on each side that is one. */
+  /** The responsible office, by side name. Sides that are not offices are absent. */
   offices: ReadonlyMap<string, Office>
 }
 
-/** @throws Error when a definition was taken away under a running case */
+/** @throws Error if this procedure version was removed while cases still use it */
 export function definitionOf(code: string, version: number): Procedure<CompiledCondition> {
   const found = findProcedure(code, version)
-  if (found === undefined) throw new Error(`${code} ${version} is no longer defined, and cases run under it`)
+  if (found === undefined) throw new Error(`${code} ${version} is no longer defined, but cases still use it`)
   return found
 }
 
-/** Sides of whoever has what was chosen in an answer: they are known once it was given. */
+/** Lists the sides whose office is the owner of an item selected in the form. Such an office is known only once the field is answered. */
 export const whoseIn = ({ sides }: Pick<Procedure<CompiledCondition>, 'sides'>): [name: string, field: string][] =>
   Object.entries(sides).flatMap(([name, side]) => (isOffice(side) && 'whose' in side ? [[name, side.whose] as [string, string]] : []))
 
-/** A general branch, or an organisation of floating members, decides nothing for its branches: that is up to the committee above it. */
+/** Finds the nearest organisation, at or above this one, that decides for branches. General branches and floating organisations do not. */
 async function committeeFrom(ctx: Context, place: Node): Promise<Node> {
   const [above] =
     ['GENERAL_BRANCH', 'FLOATING_ORG'].includes(place.kind) && place.parentId !== null ? await findPlaces(ctx, [place.parentId]) : []
   return above === undefined ? place : committeeFrom(ctx, above)
 }
 
-/** The offices of all sides, by the place of the case, the organisation to which it belongs, and what was chosen. */
+/** Resolves the office on each side from the case's area, its organisation and the items selected in its answers. */
 export async function officesOf(
   ctx: Context,
   defined: Pick<Procedure<CompiledCondition>, 'sides'>,
@@ -92,7 +92,7 @@ export async function officesOf(
   return new Map(
     offices.flatMap(({ name, side }, i): [string, Office][] => {
       const place = places.find(({ id }) => id === placeIds[i])
-      // Above the highest there is nobody else.
+      // The top organisation has no superior, so it takes this side itself.
       const superior = 'above' in side ? deciding.get(place?.parentId ?? '') : undefined
       const office = 'matter' in side ? found[ofMatter.findIndex((one) => one.name === name)] : (superior ?? working.get(place?.id ?? ''))
       return office === undefined ? [] : [[name, { id: office.id, path: office.path, name: office.name }]]
@@ -100,14 +100,18 @@ export async function officesOf(
   )
 }
 
-/** What is answered to each question by now. */
+/** Returns the latest answer to each form field. */
 export const latest = (
   { opens, steps, forms }: Procedure<CompiledCondition>,
   rows: readonly Pick<EntryRow, 'answers' | 'step'>[],
 ): Answers =>
   latestOf(rows.map(({ step, answers }) => ({ form: forms[(step === 'open' ? opens : steps[step])?.form ?? ''] ?? {}, answers })))
 
-/** @param which SQL: a condition on `cases.case k` @throws DomainError NOT_FOUND */
+/**
+ * Loads and decrypts one case.
+ * @param which SQL condition on `cases.case k`
+ * @throws DomainError NOT_FOUND
+ */
 export async function readCaseDetail(
   ctx: Context,
   services: Pick<Services, 'secrets'>,
@@ -127,7 +131,7 @@ export async function readCaseDetail(
       from ${timeLines} e where county = ${county} and case_id = ${id} order by place`),
     early,
   ])
-  // Behind the walls a case that is not the reader's has no entries.
+  // Row-level security hides the entries of a case that the caller may not read.
   if (rows.length === 0) throw new DomainError('NOT_FOUND')
   const key = openKey(services, stored.keySealed)
   const opened = rows.flatMap((row): EntryRow[] => openKept(key, row))
@@ -135,7 +139,7 @@ export async function readCaseDetail(
   return { ...stored, defined, key, rows: opened, life, offices: await (early ?? officesOf(ctx, defined, stored, life.answers)) }
 }
 
-/** The case that was chosen in the answer to this question. */
+/** Loads the case that is selected in the given form field, if any. */
 export async function chosenBy(
   ctx: Context,
   services: Pick<Services, 'secrets'>,
@@ -147,7 +151,7 @@ export async function chosenBy(
   return isChosen(chosen) ? readCaseDetail(ctx, services, sql`k.id = ${chosen.entryId}`, lock) : undefined
 }
 
-/** What a step of the machine brings from the one case that was chosen. */
+/** Returns the answers that an automatic step copies from the selected case (fields with `from`). */
 export async function broughtBy(
   ctx: Context,
   services: Pick<Services, 'secrets'>,
@@ -162,14 +166,20 @@ export async function broughtBy(
   return Object.fromEntries(wanted.map(({ key, name }) => [key, about?.life.answers[name]]))
 }
 
-/** @param county its code */
+/**
+ * Converts entry rows into the history that the workflow engine reads.
+ * @param county the county code
+ */
 export const lifeOf = (defined: Procedure<CompiledCondition>, rows: readonly EntryRow[], county: string): Life => ({
   entries: rows.map(({ step, side, accountId, on, at, state, answers }) => ({ step, side, who: accountId ?? '', on, at, state, answers })),
   answers: latest(defined, rows),
   at: county,
 })
 
-/** A case whatever the caller's walls: one that was just shown to them, or one that only the platform looks into. */
+/**
+ * Loads a case even if row-level security would hide it from the caller. Use only for internal checks, or for a case that the caller was
+ * just shown.
+ */
 export const readShown = (
   ctx: Context,
   services: Pick<Services, 'secrets'>,

@@ -1,4 +1,4 @@
-/** Given the agencies of the province: one subsidy from the form to the payment, and everything that can go wrong on the way. */
+/** Tests a disability subsidy from application to payment, including the error paths. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import * as contract from '#contract/core/cases'
@@ -50,7 +50,7 @@ const offices = {
 type Who = keyof typeof offices
 
 let made = 0
-/** A number with the right check character, of a person nobody can be. */
+/** Returns a fictitious identity number with a valid check character. */
 function identityNumber(): string {
   made += 1
   const digits = `53000019000102${String(made).padStart(3, '0')}`
@@ -75,8 +75,8 @@ const refused = (who: Who, caseId: string, step: string, answers = {}) =>
 const waiting = async (who: Who) =>
   (await people[who].call(contract.listCases, { params: { organisationId: offices[who] } })).items.map(({ id }) => id)
 
-describe('a subsidy', () => {
-  test('goes from the form to the payment through five offices, each of which finds it waiting', async () => {
+describe('a subsidy application', () => {
+  test('appears in the worklist of each responsible office in turn until it is paid', async () => {
     const { id, number, waitsFor } = await apply()
     expect(number).toMatch(/^532530\d{11}$/)
     expect(waitsFor).toMatchObject([{ name: { zh: '金水河镇便民服务中心' }, yours: false }])
@@ -100,7 +100,7 @@ describe('a subsidy', () => {
     await testApp.catchUp()
   })
 
-  test('shows numbers by their ends until somebody says why, and all of it to whoever applied', async () => {
+  test('masks personal numbers for officers until they state a purpose, but not for the applicant', async () => {
     const { id } = await apply()
     const seen = await people.town.call(contract.getCase, { params: { organisationId: offices.town, caseId: id } })
     expect(seen.entries[0]?.answers).toMatchObject({
@@ -120,7 +120,7 @@ describe('a subsidy', () => {
     ).toBe(404)
   })
 
-  test('sent twice is one, and another one under its id is refused', async () => {
+  test('is idempotent when resent, and another case cannot reuse its id', async () => {
     const [params, body] = [{ caseId: randomUUID() }, opening()]
     const first = await resident.call(contract.openMyCase, { params, body })
     expect(await resident.call(contract.openMyCase, { params, body })).toEqual(first)
@@ -135,7 +135,7 @@ describe('a subsidy', () => {
     })
   })
 
-  test('asks once for what is missing, and a wrong answer names its question', async () => {
+  test('can be returned for correction only once, and validation errors name the field', async () => {
     const { id, number } = await apply()
     expect(await refused('town', id, 'return')).toMatchObject({ fields: [{ path: 'body.answers.what' }] })
     await takes('town', id, 'return', { what: '请补残疾人证号' })
@@ -145,7 +145,7 @@ describe('a subsidy', () => {
       steps: [{ step: 'correct' }, { step: 'withdraw', quiet: true }],
     })
     await testApp.catchUp()
-    // Was: one's own opening, told in the same moment, made the request for what is missing no news.
+    // The applicant must be notified even when their own opening event is processed in the same batch.
     expect((await resident.call(listNotifications)).items.map(({ title }) => title.zh)).toContain(
       `残疾人两项补贴（尾号${number.slice(-4)}）：待补正`,
     )
@@ -156,7 +156,7 @@ describe('a subsidy', () => {
     expect(await refused('town', id, 'return', { what: '还缺' })).toMatchObject({ detail: expect.stringContaining('最多1次') as string })
   })
 
-  test('is not granted by whoever judged it, nor when one department objects and the visit found otherwise', async () => {
+  test('cannot be granted by its reviewer, and is escalated when the office has no other head', async () => {
     const { id } = await apply()
     await takes('town', id, 'accept')
     await takes('town', id, 'plan', { visitOn: dayOf(new Date()) })
@@ -175,8 +175,8 @@ const keepTime = async () => {
   await runJobToEnd(testApp.app, 'cases.keepTime')
 }
 
-/** What strangers found when they attacked it; each was so. */
-describe('nobody', () => {
+/** Security regression tests. */
+describe('case guards', () => {
   const toJoint = async (body = opening()) => {
     const { id } = await apply(body)
     await takes('town', id, 'accept')
@@ -185,20 +185,20 @@ describe('nobody', () => {
     return id
   }
 
-  test('decides what they judged, nor their own case', async () => {
+  test('an officer cannot decide a case that they reviewed or that concerns them', async () => {
     const id = await toJoint()
     await takes('head', id, 'object', { reason: '不符合' })
     expect(await refused('head', id, 'refuse', { reason: '不符合' })).toMatchObject({ code: 'SAME_PERSON' })
-    // A blank or a dot makes nobody somebody else.
+    // Adding a space or a dot to the name must not bypass the check.
     const own = await toJoint(opening('马 局长.'))
     await takes('civil', own, 'opine')
-    // Departments judge side by side: the second has not seen the first.
+    // Departments review in parallel, so the second need not have seen the first one's step.
     const beside = acting('federation', own, 'opine', {})
     await people.federation.call(contract.takeStep, { ...beside, body: { ...beside.body, seen: 4 } })
     expect(await refused('head', own, 'grant', { monthly: 10000 })).toMatchObject({ code: 'SAME_PERSON' })
   })
 
-  test('acts for an office below, and what is for a head stays so one level up', async () => {
+  test('a clerk cannot act for a lower office, and an escalated step for a head still needs a head', async () => {
     const id = await toJoint()
     const node = await testApp.inside((ctx) => testApp.app.services.hierarchy.find(ctx, agencyId(county)))
     const clerk = await testApp.signIn('CASE_OFFICER', node ?? testApp.node('省委'), { name: '李科员' })
@@ -215,7 +215,7 @@ describe('nobody', () => {
     await takes('government', id, 'grant', { monthly: 10000 })
   })
 
-  test('accepts what they have not seen', async () => {
+  test('accepting a case that changed after it was read fails with STALE_VERSION', async () => {
     const { id } = await apply()
     await takes('town', id, 'return', { what: '账号' })
     const corrected = opening('李老根').answers
@@ -231,7 +231,7 @@ describe('nobody', () => {
     expect(items.map((row) => row.id)).toContain(id)
   })
 
-  test('makes a case unreadable by answers of another shape', async () => {
+  test('malformed answers are rejected with 400', async () => {
     const { answers } = opening()
     for (const [key, value] of [
       ['kinds', 5],
@@ -251,14 +251,14 @@ describe('nobody', () => {
     }
   })
 
-  test('looks at somebody without their knowing', async () => {
+  test("revealing personal data appears in the applicant's access log", async () => {
     const { id } = await apply()
     await people.town.call(contract.revealCase, { params: { organisationId: offices.town, caseId: id }, purpose: '核对账号' })
     expect((await resident.call(listWhoLooked)).items).toContainEqual(expect.objectContaining({ actorName: '罗窗口', purpose: '核对账号' }))
   })
 })
 
-test('when another office answers for a matter, what waited goes there', async () => {
+test('pending cases move when a matter is reassigned to another office', async () => {
   const { id } = await apply()
   await takes('town', id, 'accept')
   await takes('town', id, 'plan', { visitOn: dayOf(new Date()) })
@@ -278,8 +278,8 @@ test('when another office answers for a matter, what waited goes there', async (
   await keepTime()
 })
 
-describe('time', () => {
-  test('accepts by silence, and hands up what nobody does', async () => {
+describe('timeouts', () => {
+  test('an unanswered application is accepted automatically, and an overdue step is escalated', async () => {
     const { id } = await apply()
     await testApp.inside((ctx) => ctx.query(sql`update cases.entry set on_day = on_day - 30 where case_id = ${id}`))
     await testApp.inside((ctx) => ctx.query(sql`update cases.case set look_on = platform.today() where id = ${id}`))
@@ -295,7 +295,7 @@ describe('time', () => {
   })
 })
 
-test('a card for the old is answered at once, and somebody younger reaches the counter', async () => {
+test('a senior card is issued at once, but an applicant who is too young is referred to the counter', async () => {
   const card = { procedure: 'senior-card', version: 1, areaCode: village, answers: { person: personCalled('李阿香') } }
   expect(await apply(card as never)).toMatchObject({ end: 'done', stateWords: { zh: '已发证' } })
   const digits = '53000020200102001'
@@ -303,7 +303,7 @@ test('a card for the old is answered at once, and somebody younger reaches the c
   expect(await apply(young as never)).toMatchObject({ state: 'WINDOW', waitsFor: [{ name: { zh: '金水河镇便民服务中心' } }] })
 })
 
-test('somebody without a telephone is served at the counter, and follows the case by number and secret', async () => {
+test('a case opened at the counter can be tracked by its number and receipt code', async () => {
   const caseId = randomUUID()
   const secret = 'K7P29QXM4T'
   const params = { organisationId: offices.town, caseId }
@@ -326,7 +326,7 @@ test('somebody without a telephone is served at the counter, and follows the cas
   expect(await search('19800000001')).toContain(caseId)
 })
 
-test('many are accepted together, and each that may not says why', async () => {
+test('bulk acceptance reports a reason for each case that fails', async () => {
   const ids = [(await apply()).id, (await apply()).id, (await apply()).id]
   await takes('town', ids[1] ?? '', 'accept')
   const body = { step: 'accept', answers: {}, cases: ids.map((caseId) => ({ caseId, seen: 1 })) }
@@ -335,7 +335,7 @@ test('many are accepted together, and each that may not says why', async () => {
   expect(items[1]?.why?.zh).toContain('不能办这一步')
 })
 
-test('erased, a case gives back neither answer, name nor number, with all keys', async () => {
+test('after erasure no answer, name or identity number is recoverable, even with all keys', async () => {
   const body = opening('熊消失', { account: '6230000000009999' })
   const params = { organisationId: offices.town, caseId: randomUUID() }
   const { number } = await people.town.call(contract.openCase, { params, body })
@@ -345,7 +345,7 @@ test('erased, a case gives back neither answer, name nor number, with all keys',
     params: { ...params, entryId: randomUUID() },
     body: { step: 'withdraw', answers: {}, seen: 99 },
   })
-  /** Everything that stands in the live database, sealed columns opened where a key is left. */
+  /** Searches every table for the applicant's data, decrypting the columns that the platform's keys can open. */
   const everything = () =>
     testApp.inside(async (ctx) => {
       const tables = await ctx.query(sql<{ name: string }>`
@@ -379,7 +379,7 @@ test('erased, a case gives back neither answer, name nor number, with all keys',
   const { gone } = await people.chief.call(contract.eraseCase, erase)
   expect(gone > new Date().toISOString().slice(0, 10)).toBe(true)
   expect(await everything()).toEqual([])
-  // What happened on which day is still there, and may be looked at.
+  // The steps and their dates remain readable.
   const left = await people.chief.call(contract.getCase, { params })
   expect([left.personal, left.number, left.entries.map(({ step }) => step)]).toEqual(['erased', number, ['open', 'withdraw']])
   expect((await people.chief.refusal(contract.eraseCase, { params, purpose: '再来一次' })).code).toBe('WRONG_STATE')

@@ -1,19 +1,19 @@
-/** What finds the choices of a question that is `among: { found }`. */
+/** Registry of the functions that supply the choices of form fields declared with `among: { found }`. */
 import { type Context, defineHook, type Node, type LocalizedText, type Services } from '#platform'
 import type { Answers, Found } from '#procedures'
 import type { Offered } from '#modules/directory/registers'
 
 export interface Search {
-  /** Whose case it is; else where whoever asks holds their post. */
+  /** The organisation that owns the case, or else the node of the caller's post. */
   from: Node | undefined
-  /** What the case says so far. */
+  /** The case's answers so far. */
   answers?: Answers | undefined
   q?: string | undefined
-  /** This one alone, if it may be chosen. */
+  /** If set, return only this choice, provided that it may be selected. */
   id?: string
 }
 
-/** Anybody may ask for choices, with a post or without: a finder gives nothing that the caller may not read. */
+/** Supplies the choices of a field. Callers need no post, so a provider must return only data that the caller may read. */
 export type Finder = (ctx: Context, search: Search, keys: Pick<Services, 'secrets'>) => Promise<(Offered & { reason?: LocalizedText })[]>
 
 /** Choice providers, keyed by the name in a question's `among.found`. */

@@ -1,10 +1,14 @@
-/** 培训班: a class has no more hours than its days can hold. Source: EDU-TRAINING-DAY */
+/** Training classes (培训班): the hours of a class must not exceed the daily limit times its days. Source: EDU-TRAINING-DAY */
 import { validationError } from '#platform'
 import type { Answers } from '#procedures'
 import { count, daysFrom } from '#rules'
 import type { StepHooks } from './workflow/stepHooks.ts'
 
-/** It brings no answers. @param at county code @throws DomainError INVALID */
+/**
+ * Checks the hours of a class. Returns `{}`, because this hook adds no answers.
+ * @param at county code
+ * @throws DomainError INVALID
+ */
 async function refuseTooLong({ firstDay, lastDay, hours }: Answers, at: string): Promise<Answers> {
   if (typeof firstDay !== 'string' || typeof lastDay !== 'string') return {}
   const [days, daily] = [daysFrom(firstDay, lastDay), count('EDU-TRAINING-DAY', 'hours', { on: firstDay, at })]

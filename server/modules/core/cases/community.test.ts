@@ -1,4 +1,4 @@
-/** Given a community, a unit that reports to it and the county's departments: whistles, a project, a topic, and what members do of their own accord. */
+/** Tests the community procedures: co-building agreements, whistles (吹哨报到), projects, topics and members' volunteering. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import * as contract from '#contract/core/cases'
@@ -53,7 +53,10 @@ const stands = (...desks: Desk[]) => Promise.all(desks.map(async (desk) => (awai
 const own = (procedure: string, answers: Record<string, unknown>) =>
   member.call(contract.openMyCase, { params: { caseId: randomUUID() }, body: { procedure, version: 1, answers } })
 
-/** A resident has their say and is answered. @returns what everybody can then read beside the case */
+/**
+ * Posts a resident's comment and the community's reply.
+ * @returns the public comments on the case
+ */
 async function say(caseId: string, view: string, hurts = false) {
   const { name, organisationId, leads } = await shown(caseId)
   const { id } = await own(leads[0]?.procedure ?? '', { about: { entryId: caseId, name, organisationId }, view })
@@ -62,7 +65,7 @@ async function say(caseId: string, view: string, hurts = false) {
   return (await testApp.stranger.call(listShown, { query: { about: caseId } })).items.map(({ said }) => said['view'])
 }
 
-test('a unit can be called once the community has agreed, and only communities and townships call', async () => {
+test('a unit can be called once the community approves its agreement, and only communities and townships can call', async () => {
   expect(await choices(estate.person, 'co-building', 'community')).toMatchObject([{ name: '社区党委' }])
   const id = await estate.open('co-building', {
     contact: '物业 鲁永康',
@@ -78,7 +81,7 @@ test('a unit can be called once the community has agreed, and only communities a
   for (const other of [estate, housing]) await expect(blow('HARD', other)).rejects.toThrow('乡镇党组织发起')
 })
 
-test('a unit has one agreement with a community at a time', async () => {
+test('a unit can have only one open agreement with a community', async () => {
   const agreement = { contact: '找办公室', community: await named(community), terms: '修路灯', until: inDays(20) }
   await expect(estate.open('co-building', agreement)).rejects.toThrow(/已经有一件.*共建中/)
   const id = await town.open('co-building', agreement)
@@ -87,7 +90,7 @@ test('a unit has one agreement with a community at a time', async () => {
   await community.take(await town.open('co-building', agreement), 'refuse', { reason: '还是笼统' })
 })
 
-test('each kind of whistle has its own clocks', async () => {
+test('each kind of whistle has its own deadlines', async () => {
   const [urgent, hard] = [await blow('EMERGENCY'), await blow('HARD')]
   expect(await housing.refused(urgent, 'refuse', { reason: '不归我们' })).toContain('不能')
   for (const [step, minutes, days] of [
@@ -105,7 +108,7 @@ test('each kind of whistle has its own clocks', async () => {
   for (const id of [urgent, hard]) await community.take(id, 'withdraw', { reason: '演练' })
 })
 
-test('each unit goes at its own pace, and one that is silent holds up nobody', async () => {
+test('called units progress independently, and an unresponsive unit does not block the others', async () => {
   const id = await blow('EMERGENCY')
   await housing.take(id, 'acknowledge')
   expect(await stands(housing, estate)).toEqual(['吹哨报到：待到场', '吹哨报到：待应哨'])
@@ -119,7 +122,7 @@ test('each unit goes at its own pace, and one that is silent holds up nobody', a
   await community.take(id, 'rate', { solved: 'YES', remark: '来得快' })
 })
 
-test('whoever called keeps the whistle on 今天, and is told there, in the inbox and in the record who is late', async () => {
+test('the caller tracks the whistle on 今天, and sees the overdue unit there, in notifications and in the case', async () => {
   const id = await blow('EMERGENCY')
   await estate.take(id, 'acknowledge')
   expect(await today(community)).toMatchObject([{ title: { zh: '吹哨报到（跟进）：待应哨' }, due: null }])
@@ -144,7 +147,7 @@ test('whoever called keeps the whistle on 今天, and is told there, in the inbo
   expect(await today(community)).toEqual([])
 })
 
-test('a button on 今天, which only opens the case, never reads like the answer', async () => {
+test('the button on 今天 has a neutral label, because it only opens the case', async () => {
   const id = await community.open('whistle', { what: '污水外溢', kind: 'EMERGENCY', unit: await named(housing) })
   for (const step of ['acknowledge', 'arrive', 'finish']) {
     expect(await today(housing)).toMatchObject([{ act: { zh: '去办理' }, href: expect.stringMatching(/^\/cases/) as string }])
@@ -153,13 +156,13 @@ test('a button on 今天, which only opens the case, never reads like the answer
   await community.take(id, 'rate', { solved: 'YES', remark: '来得快' })
 })
 
-test('while the superior rules on one unit the others go on, and keep how far they have come', async () => {
+test('while the superior rules on one unit, the other units continue and keep their progress', async () => {
   const id = await blow('HARD')
   await estate.take(id, 'refuse', { reason: '不在小区里' })
   expect(await stands(housing, estate, town)).toEqual(['吹哨报到：待应哨', '', '吹哨报到：待上级裁定'])
   expect(await estate.refused(id, 'acknowledge')).toContain('待上级裁定')
   const params = { organisationId: housing.organisationId, caseId: id, entryId: randomUUID() }
-  // The lead has not seen the refusal.
+  // The lead unit has not seen the other unit's refusal.
   await housing.person.call(contract.takeStep, { params, body: { step: 'acknowledge', answers: {}, seen: 1 } })
   await housing.take(id, 'arrive')
   expect(await stands(housing, estate, town)).toEqual(['吹哨报到：正在办', '', '吹哨报到：待上级裁定'])
@@ -174,7 +177,7 @@ test('while the superior rules on one unit the others go on, and keep how far th
   await community.take(id, 'rate', { solved: 'YES', remark: '通了' })
 })
 
-test('a helper that the ruling makes the lead takes along how far it has come, and nothing of the other', async () => {
+test('when a ruling swaps the lead and the helper, each keeps its own progress', async () => {
   const id = await blow('HARD')
   for (const step of ['acknowledge', 'arrive']) await housing.take(id, step)
   await estate.take(id, 'refuse', { reason: '不在小区里' })
@@ -184,7 +187,7 @@ test('a helper that the ruling makes the lead takes along how far it has come, a
   await community.take(id, 'withdraw', { reason: '演练' })
 })
 
-test('a refusal goes to the superior, whose ruling binds, and the caller rates the result', async () => {
+test('a refusal goes to the superior for a binding ruling, and the caller rates the result', async () => {
   const id = await blow('EVERYDAY')
   expect(await housing.waiting()).toEqual(['吹哨报到：待应哨'])
   await housing.take(id, 'refuse', { reason: '小区里的管子归物业' })
@@ -202,7 +205,7 @@ test('a refusal goes to the superior, whose ruling binds, and the caller rates t
   expect([end, entries[1]?.by.zh]).toEqual(['done', '金平县住房和城乡建设局 赵住建'])
 })
 
-/** In how many lists of this desk, or of the community seen from it, a kind stands. */
+/** Counts the case lists, of this desk's office and of the community, in which this desk sees the procedure. */
 async function listedFor({ person, organisationId: home }: Desk, procedure: string): Promise<number> {
   const asked = [...new Set([home, community.organisationId])].flatMap((organisationId) =>
     [{ view: 'all' }, { view: 'opened' }, { view: 'closed' }].map((query) =>
@@ -213,7 +216,7 @@ async function listedFor({ person, organisationId: home }: Desk, procedure: stri
 }
 const listed = (procedure: string) => Promise.all([community, town, estate].map((desk) => listedFor(desk, procedure)))
 
-test('a member reports where they live, to that community alone, and leaves when they like', async () => {
+test("a member's registration with a community is visible only to that community, until the member leaves", async () => {
   const offer = { community: await named(community), kinds: ['CARE'], times: ['WEEKEND'], contact: '3栋201' }
   const { id } = await own('neighbour', offer)
   await expect(own('neighbour', offer)).rejects.toThrow('已经有一件')
@@ -224,7 +227,7 @@ test('a member reports where they live, to that community alone, and leaves when
   expect(await listed('neighbour')).toEqual([0, 0, 0])
 })
 
-test('volunteer hours that were confirmed give a certificate, and no organisation lists or counts them', async () => {
+test('confirmed volunteer hours produce a certificate, and no organisation can list or count them', async () => {
   const service = { community: await named(community), what: '陪老人看病', hours: 2.5 }
   await expect(own('volunteer-hours', { ...service, day: inDays(1) })).rejects.toThrow('INVALID')
   const { id: caseId } = await own('volunteer-hours', { ...service, day: inDays(-1) })
@@ -239,7 +242,7 @@ test('volunteer hours that were confirmed give a certificate, and no organisatio
   expect(await paperOf(testApp, member, caseId)).toMatch(/兹证明.*参加志愿服务，计.*小时/)
 })
 
-test('a topic is discussed, planned, done and reviewed in sight of the residents; insults are not shown', async () => {
+test('every stage of a topic is public, but insulting comments are hidden', async () => {
   const id = await community.open('topic', { what: '后巷总有垃圾', why: '三个月清了四次' })
   await say(id, '都怪老王', true)
   expect(await say(id, '桶太少')).toEqual(['桶太少'])
@@ -255,7 +258,7 @@ test('a topic is discussed, planned, done and reviewed in sight of the residents
   }
 })
 
-test('topics and projects are found by their community or township, and not by another', async () => {
+test('public topics are listed only for their own community or township', async () => {
   const found = async (area: string) => (await testApp.stranger.call(listShown, { query: { area } })).items.map(({ name }) => name)
   const id = await town.open('topic', { what: '集市搬到哪里', why: '堵路' })
   expect((await found('532530102201')).toSorted()).toEqual(['后巷总有垃圾', '集市搬到哪里'])
@@ -264,14 +267,14 @@ test('topics and projects are found by their community or township, and not by a
   await town.take(id, 'drop', { reason: '不搬了' })
 })
 
-test('今天 gives the year of a day that is in another', async () => {
+test('今天 includes the year in a date outside the current year', async () => {
   const year = Number(inDays(0).slice(0, 4)) + 1
   const id = await community.open('project', { what: '写春联', kind: 'CARE', day: `${year}-01-01`, time: 'WEEKEND' })
   expect(await today(community)).toMatchObject([{ note: { zh: `写春联 · ${year}年1月1日`, en: `写春联 · 1 Jan ${year}` } }])
   await community.take(id, 'drop', { reason: '还早' })
 })
 
-test('a need finds resources by kind, time and distance, and becomes a project on which residents are heard', async () => {
+test("a project ranks resources by kind, time and distance, and collects residents' comments before it is rated", async () => {
   for (const [{ person, organisationId }, name, kind, time, until = null] of [
     [estate, '保洁', 'CLEANING', 'WEEKEND'],
     [town, '借来的梯车', 'REPAIR', 'WEEKEND', inDays(2)],

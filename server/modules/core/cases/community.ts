@@ -1,4 +1,6 @@
-/** What is chosen in the procedures of a community (`among: { found }`): communities, units that can be called, and resources that fit a need. */
+/**
+ * Choice providers (`among: { found }`) for community procedures: communities, units that can be called, and resources that match a need.
+ */
 import { agencyId, placeName, placesWithin } from '#modules/directory/agencies'
 import { locate } from '#modules/directory/organisations'
 import { type Context, type Node, type RawBuilder, sql, validationError } from '#platform'
@@ -13,7 +15,10 @@ const mostFound = 100
 const isWanted = ({ id, q = '' }: Search, key: RawBuilder<unknown>, words: RawBuilder<unknown>) =>
   id === undefined ? sql`position(${q.toLowerCase()} in lower(${words})) > 0` : sql`${key} = ${id}`
 
-/** SQL: does the organisation `o` lead a village, community or township? It is the highest there, and not that of a firm or school. */
+/**
+ * SQL: true if organisation `o` leads a village, community or township. It must be the highest one in that area, and not belong to a
+ * company or school.
+ */
 export const leadsPlace = sql`o.dissolved_on is null and o.area_code not like '%000000'
   and (o.sector in ('RURAL', 'COMMUNITY') or (o.sector = 'GOV' and o.kind in ('GRASSROOTS_COMMITTEE', 'WORK_COMMITTEE')))
   and not exists (select from organisations.organisation p where p.id = o.parent_id and p.area_code = o.area_code)`
@@ -21,7 +26,7 @@ export const leadsPlace = sql`o.dissolved_on is null and o.area_code not like '%
 export const isLocal = async (ctx: Context, { id }: Node): Promise<boolean> =>
   (await ctx.find(sql`select from organisations.organisation o where o.id = ${id} and ${leadsPlace}`)) !== undefined
 
-/** @throws DomainError INVALID */
+/** @throws DomainError INVALID unless the organisation leads a village, community or township */
 export async function refuseUnlessLocal(ctx: Context, node: Node): Promise<void> {
   if (await isLocal(ctx, node)) return
   const en =
@@ -36,7 +41,10 @@ export async function refuseUnlessLocal(ctx: Context, node: Node): Promise<void>
 
 const local = procedures.filter((defined) => defined.local).map(({ code }) => code)
 
-/** SQL: is the case `k` one that this place began, or its township, or a place in it? @param area code of a village, community or township */
+/**
+ * SQL: true if case `k` was opened by this area, by its township, or by an area within it.
+ * @param area code of a village, community or township
+ */
 export function isOfPlace(area: string): RawBuilder<unknown> {
   const township = `${area.slice(0, 9)}000`
   return sql`k.county = ${area.slice(0, 6)} and k.procedure = any(${local}::text[]) and exists (
@@ -44,7 +52,9 @@ export function isOfPlace(area: string): RawBuilder<unknown> {
       and ${area === township ? sql`starts_with(o.area_code, ${area.slice(0, 9)})` : sql`o.area_code in (${area}, ${township})`})`
 }
 
-/** Those of one's own county; by their name also others, since people work in one county and live in the next. */
+/**
+ * Lists the communities of the caller's county. A search by name covers all counties, because people may work in one and live in another.
+ */
 const communities: Finder = (ctx, search) => {
   const { county = '', path = '' } = search.from ?? {}
   return ctx.query(sql<Offered>`
@@ -55,7 +65,7 @@ const communities: Finder = (ctx, search) => {
     order by starts_with(${path}, o.path) desc, o.county = ${county} desc, o.area_code limit ${mostFound}`)
 }
 
-/** Units whose agreement holds here or below, then the departments of the county. Nobody calls the discipline inspection. */
+/** Lists the units with an active co-building agreement here or below, then the county's departments except discipline inspection. */
 const units: Finder = async (ctx, search) => {
   if (search.from === undefined) return []
   const county = `${(await locate(ctx, search.from)).county}000000`
@@ -81,7 +91,7 @@ const distances = [
   { zh: '本县市', en: 'in this county' },
 ] as const
 
-/** Resources of the county: first by kind, then by time, then by distance. Those that fit less stay in the list, and say so. */
+/** Lists the county's resources, ranked by kind, then time, then distance. Poor matches are included, with the reason. */
 const resources: Finder = async (ctx, search) => {
   const { from, answers: { kind = '', time = '', day = null } = {} } = search
   if (from === undefined) return []

@@ -1,6 +1,6 @@
 /**
- * What a counter took arrives, perhaps days later (docs/adr/0027). The person has gone home with a number and a secret, so whatever is found now, that paper
- * leads to their case: by the case's own number, or by a slip.
+ * Receives cases taken at a counter, which may upload them days later (docs/adr/0027). The applicant already has a receipt with a number
+ * and a secret. That receipt must always lead to their case, either by the case's own number or through a row in `cases.slip`.
  */
 import { isDeepStrictEqual } from 'node:util'
 import { findPlaces } from '#modules/directory/agencies'
@@ -21,7 +21,10 @@ type Keys = Pick<Services, 'secrets'>
 type Opening = BodyOf<typeof openCase>
 type Taken = Omit<Parameters<typeof open>[2], 'at' | 'organisation' | 'opening'> & { opening: Opening }
 
-/** The case of somebody who was served at this office: a new one, or the one they have already. @throws DomainError INVALID, NO_OFFICE, ID_TAKEN */
+/**
+ * Opens a case taken at this office's counter, or returns the applicant's existing case if this is a duplicate.
+ * @throws DomainError INVALID, NO_OFFICE, ID_TAKEN
+ */
 export async function receive(ctx: Context, services: Services, node: Node, taken: Taken): Promise<CaseDetail> {
   const { id, opening } = taken
   const { number, deviceAt, areaCode } = opening
@@ -42,11 +45,11 @@ export async function receive(ctx: Context, services: Services, node: Node, take
   return ctx.as(ctx.caller, arrive, takenAt(ctx, deviceAt, since))
 }
 
-/** Joining lets one office into what another took, so it is among the counters of the county of the case alone. */
+/** Merging duplicates lets one office read a case that another took, so only counters in the case's county take part. */
 const isCounterOf = ({ county }: CaseDetail, office: Node | undefined): boolean =>
   office?.county === county && (office.kind === 'STATION' || office.kind === 'SERVICE_CENTRE')
 
-/** When it was done by the device's word: not later than now, not before `since`, and no longer ago than a counter may be away. */
+/** Clamps the time reported by the device: not after now, not before `since`, and not older than the longest allowed offline period. */
 function takenAt({ now }: Context, deviceAt: string | undefined, since?: Date): Date {
   const away = timeOf('COUNTER-AWAY.away', { ...nationalDefault, on: dayOf(now) }).n * 86_400_000
   const said = deviceAt === undefined ? now.getTime() : Date.parse(deviceAt)
@@ -54,8 +57,8 @@ function takenAt({ now }: Context, deviceAt: string | undefined, since?: Date): 
 }
 
 /**
- * When a step counts. Only what was done on the spot has its own time: the first step, by whoever took the case, on that day. Any other counts when it
- * arrives, so that nobody dates back what is late.
+ * Returns the time to record for a step. The device's time is used only for the first manual step, by the clerk who opened the case, on the
+ * same day. Other steps use the time of arrival, so that late work cannot be backdated.
  */
 export function steppedAt(ctx: Context, { rows: [opening, ...later], openedOn }: CaseDetail, deviceAt: string | undefined): Date {
   if (opening?.at === undefined || opening.accountId !== ctx.account.id || later.some(({ accountId }) => accountId !== null)) return ctx.now
@@ -63,13 +66,16 @@ export function steppedAt(ctx: Context, { rows: [opening, ...later], openedOn }:
   return dayOf(at) === openedOn ? at : ctx.now
 }
 
-/** The case that this office sent under this id: that one, unless it was joined to another. */
+/** Returns the id of the case that this office's submission was merged into, or else the same id. */
 async function caseMeant(ctx: Context, node: Pick<Node, 'id'>, id: string): Promise<string> {
   const slip = await ctx.find(sql<{ caseId: string }>`select case_id from cases.slip where id = ${id} and node_id = ${node.id}`)
   return slip?.caseId ?? id
 }
 
-/** `readAt`, also by the id under which this office sent a case that was joined to another. @throws DomainError NOT_FOUND */
+/**
+ * Like `readAt`, but also accepts the id of this office's submission that was merged into another case.
+ * @throws DomainError NOT_FOUND
+ */
 export const readMeant: typeof readAt = (ctx, services, node, id, lock) =>
   readAt(ctx, services, node, id, lock).catch(async (error: unknown) => {
     const meant = error instanceof DomainError && error.code === 'NOT_FOUND' ? await caseMeant(ctx, node, id) : id
@@ -77,7 +83,7 @@ export const readMeant: typeof readAt = (ctx, services, node, id, lock) =>
     return readAt(ctx, services, node, meant, lock)
   })
 
-/** What was typed to find a case; for the number on a slip that no case bears, the number of the case it leads to. */
+/** Maps a slip number that no case has to the number of the slip's case. Returns any other search text unchanged. */
 export async function numberMeant(ctx: Context, typed: string): Promise<string> {
   const number = typed.replaceAll(/[\s-]/g, '')
   if (!/^\d{10}9\d{6}$/.test(number)) return typed
@@ -87,13 +93,16 @@ export async function numberMeant(ctx: Context, typed: string): Promise<string> 
   return found?.number ?? typed
 }
 
-/** The case to which a slip leads, if the secret is its own. @param acts a step is to be taken: a slip that was joined to another's case only reads it */
+/**
+ * Finds the id of the case that a slip refers to, if the secret matches.
+ * @param acts true if the caller wants to take a step; the slip of a merged duplicate gives read access only
+ */
 export async function findBySlip(ctx: Context, services: Keys, number: string, secret: string, acts: boolean): Promise<string | undefined> {
   const slip = await ctx.find(sql<{ caseId: string }>`
     select case_id from cases.slip where county = ${number.slice(0, 6)} and number = ${number}
       and secret_hash = any(${secretOf(services, number, secret)}::bytea[]) and (id = case_id or not ${acts})`)
   if (slip !== undefined) return slip.caseId
-  // The parts of one thing in life have numbers of their own, and are read by every slip that leads to the whole.
+  // The parts of a life-event bundle (一件事) have their own numbers. Any slip of the bundle can read them.
   const ofWhole = await ctx.query(sql<{ id: string; number: string; hash: Buffer | null }>`
     select k.id, s.number, s.secret_hash as hash from cases.case k join cases.slip s on s.case_id = k.about_id
     where k.county = ${number.slice(0, 6)} and k.number = ${number} and ${itsKind} = 'service' and not ${acts}`)
@@ -112,8 +121,9 @@ async function keepSlip(ctx: Context, services: Keys, node: Node, { id, opening 
 }
 
 /**
- * The open case of the same person for the same thing with the same answers, wherever they said they live. Only one that is known to be theirs: a counter saw
- * their card, or it came from the account of the telephone that stands in it. Anybody can type an identity number, and what a stranger opened is never joined.
+ * Finds an open case with the same person, procedure and answers, in any area. The case must be verified as this person's: a counter
+ * checked their identity card, or it came from the account of the phone number in the form. Identity numbers are not secret, so a case
+ * opened by a third party is never merged.
  */
 async function findSame(ctx: Context, services: Keys, id: string, opening: Opening, at?: Node): Promise<CaseDetail | undefined> {
   const defined = definedIn(opening)
@@ -126,7 +136,7 @@ async function findSame(ctx: Context, services: Keys, id: string, opening: Openi
   ])
   const form = defined.forms[defined.opens.form] ?? {}
   const now = given(form, opening.answers)
-  // Papers that were sent the first time need not be brought again.
+  // Attachments of the first application need not be submitted again.
   const asked = (answers: Answers) =>
     plainly(Object.fromEntries(Object.entries(given(form, answers)).filter(([key]) => form[key]?.type !== 'files' || key in now)))
   for (const other of alike) {
@@ -141,7 +151,7 @@ async function findSame(ctx: Context, services: Keys, id: string, opening: Openi
   return undefined
 }
 
-/** Answers without what two clerks type differently: blanks, dots, the order of what is ticked, and saying what goes without saying. */
+/** Normalises answers for comparison. Ignores spacing, dot variants, the order of selected options, and the default `by: 'SELF'`. */
 function plainly(said: unknown): unknown {
   if (typeof said === 'string') return withOneDot(said)
   if (Array.isArray(said)) return said.map((one) => JSON.stringify(plainly(one))).toSorted()
@@ -149,7 +159,7 @@ function plainly(said: unknown): unknown {
   return Object.fromEntries(Object.entries(said).flatMap(([key, one]) => (key === 'by' && one === 'SELF' ? [] : [[key, plainly(one)]])))
 }
 
-/** Is this the telephone of that account? */
+/** Checks whether the phone number belongs to the account. */
 export async function holdsPhone(ctx: Context, { secrets }: Keys, accountId: string | null, phone: string): Promise<boolean> {
   if (phone === '') return false
   const found = await ctx.query(sql`
@@ -157,7 +167,11 @@ export async function holdsPhone(ctx: Context, { secrets }: Keys, accountId: str
   return found.length > 0
 }
 
-/** Somebody sends from their own telephone what is running already. A stranger is told nothing, and stops nobody. @throws DomainError INVALID */
+/**
+ * Rejects a duplicate of an open application, sent from the applicant's own account. A third party's application neither reveals nor blocks
+ * the applicant's.
+ * @throws DomainError INVALID
+ */
 export async function refuseSame(ctx: Context, services: Keys, id: string, opening: Opening): Promise<void> {
   const [[field, person] = []] = peopleIn(given(formOf(opening).form, opening.answers))
   if (person === undefined || !(await holdsPhone(ctx, services, ctx.account.id, person.phone))) return

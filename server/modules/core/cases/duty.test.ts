@@ -1,4 +1,4 @@
-/** Given a roster: a shift is handed over to whoever comes next, and one that somebody cannot take is another's once they say so. */
+/** Tests shift handovers and shift swaps. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { getProcedure } from '#contract/core/procedures'
@@ -25,7 +25,7 @@ beforeAll(async () => {
 })
 afterAll(() => testApp.close())
 
-test('a shift is handed over once another person has taken it', async () => {
+test('a handover completes only when a different person takes over', async () => {
   const id = await ending.open('handover', { happened: '金水河水位涨了 30 厘米', left: '明早 8 点再看一次水位' })
   expect(await ending.waiting()).toEqual([])
   expect(await ending.refused(id, 'takeOver')).toContain('须由另一个人办理')
@@ -37,7 +37,7 @@ test('a shift is handed over once another person has taken it', async () => {
   expect(await Promise.all(['handover', 'event', 'whistle', 'shift-swap'].map(byMinutes))).toEqual([true, true, true, false])
 })
 
-test('a shift that somebody cannot take is asked for, allowed by the head, taken by a colleague, and theirs in the roster', async () => {
+test('a shift swap that the head approves and a colleague accepts updates the roster', async () => {
   const day = addDays(dayOf(new Date()), 3)
   const entryId = randomUUID()
   const params = { organisationId: ending.organisationId, register: 'shifts' }

@@ -1,4 +1,4 @@
-/** Given a landslide and a burst pipe: received, sent to whoever must go, each of whom finds it, and over when whoever called them says so. */
+/** Tests emergency dispatch (指挥调度, the procedure `event`): reporting, dispatching units, escalation and closing. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import * as contract from '#contract/core/cases'
 import { listChoices } from '#contract/core/publicCases'
@@ -32,12 +32,12 @@ const minutesLater = async (minutes: number) => {
   setClock(new Date(Date.now() + minutes * 60_000))
   await runJobToEnd(testApp.app, 'cases.keepMinutes')
 }
-/** What stands on 今天 about one event. */
+/** Lists the desk's tasks on 今天 for one emergency. */
 const today = async ({ person }: Desk, id: string) => (await person.call(listMyTasks)).items.filter(({ href }) => href?.includes(id))
 const titles = async (desk: Desk, id: string) => (await today(desk, id)).map(({ title }) => title.zh).toSorted()
 const sent = async (who: 'land' | 'health') => chosen(testApp, desks[who].organisationId)
 
-test('what the township can deal with stays there, and whoever went leaves when the township says so', async () => {
+test('a routine emergency stays with the township, which decides when the dispatched unit is done', async () => {
   const { town, land } = desks
   const id = await town.open('event', report('水管爆了', 'ROUTINE'))
   expect(await town.waiting()).toEqual(['指挥调度：待乡镇派人'])
@@ -60,7 +60,7 @@ test('what the township can deal with stays there, and whoever went leaves when 
   })
 })
 
-test('what is grave is for the county: two units go, both arrive, both finish, another confirms, and it is looked back on', async () => {
+test('a serious emergency goes to the county, which dispatches two units, confirms the end and reviews it', async () => {
   const { town, county, second, land, health } = desks
   const id = await town.open('event', report('山体滑坡，两户被埋', 'III'), inVillage)
   expect(await town.waiting()).toEqual([])
@@ -90,7 +90,7 @@ test('what is grave is for the county: two units go, both arrive, both finish, a
   expect(await county.waiting()).toEqual([])
 })
 
-test('the township hands up what becomes too much; a unit that cannot go leaves the others their task, and the duty room calls more', async () => {
+test('the township can escalate, and when one unit declines the others continue and more can be dispatched', async () => {
   const { town, county, land, health } = desks
   const id = await town.open('event', report('养殖场死了一批猪', 'ROUTINE'))
   await town.take(id, 'call', { unit: await sent('land'), task: '看看是什么病' })
@@ -118,7 +118,7 @@ test('the township hands up what becomes too much; a unit that cannot go leaves 
   await county.take(id, 'standDown', { final: '已报州里' })
 })
 
-test('where nobody goes within half an hour, whoever stands above hears of it then, and not tomorrow', async () => {
+test('an emergency with no dispatch after 30 minutes is escalated at once', async () => {
   const { town, head: above } = desks
   const id = await town.open('event', report('路灯杆倒了', 'ROUTINE'))
   expect((await town.person.call(listMyTasks)).items[0]?.time).toMatch(/^\d\d:\d\d$/)
@@ -131,7 +131,7 @@ test('where nobody goes within half an hour, whoever stands above hears of it th
   expect([await above.waiting(), await town.waiting()]).toEqual([[], []])
 })
 
-test('a county that says no township, and a party organisation, cannot open one', async () => {
+test('a party organisation cannot open an emergency, nor can a county office that names no township', async () => {
   await expect(desks.county.open('event', report('停电', 'ROUTINE'))).rejects.toThrow('NO_OFFICE')
   const secretary = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部')
   const params = { organisationId: testApp.node('甲村党支部').id, caseId: crypto.randomUUID() }
@@ -139,7 +139,7 @@ test('a county that says no township, and a party organisation, cannot open one'
   expect((await secretary.refusal(contract.openCase, { params, body })).status).toBe(403)
 })
 
-test('what is too much for a county goes to prefecture and province, and is found by what it is about', async () => {
+test('an emergency can be escalated to the prefecture and the province, and is searchable by its description', async () => {
   const { town, county, land, prefecture } = desks
   const province = await deskAt(testApp, '吴值班', '530000000000', 'EMERGENCY')
   const id = await town.open('event', report('强烈地震，多处房屋倒塌', 'II'))
@@ -156,7 +156,7 @@ test('what is too much for a county goes to prefecture and province, and is foun
 
 const respond = async (level: string) => ({ level, expected: '三天', unit: await sent('land'), second: await sent('health'), task: '搜救' })
 
-test('of what is grave the head of the county is told, and a clerk neither ends it alone nor talks it down unseen', async () => {
+test('a serious emergency reaches the county head, and a clerk can neither dismiss it nor hide it by lowering its level', async () => {
   const { town, county, head } = desks
   const id = await town.open('event', report('半个寨子被埋', 'I'))
   const [first] = (await head.person.call(listMyTasks)).items
@@ -180,7 +180,7 @@ test('of what is grave the head of the county is told, and a clerk neither ends 
   expect([await titles(head, other), await titles(county, other)]).toEqual([['指挥调度：待县领导阅批'], ['指挥调度：待向上级报告']])
 })
 
-test('each event has a line of its own on 今天, and stays there for those who command it until it is over', async () => {
+test('each emergency has its own task on 今天, which its commanders keep while it runs', async () => {
   const { town, county, head } = desks
   const ids = [await town.open('event', report('泥石流', 'I')), await town.open('event', report('森林起火', 'II'))]
   for (const id of ids) expect(await titles(county, id)).toContain('指挥调度：待县里定级派人')
@@ -195,7 +195,7 @@ test('each event has a line of its own on 今天, and stays there for those who 
   expect((await today(county, id))[0]?.href).toContain('area=governance')
 })
 
-test('what the county commands the township can neither talk down nor steer', async () => {
+test('the township cannot downgrade or direct an emergency that the county commands', async () => {
   const { town, county } = desks
   const id = await town.open('event', report('水库漫坝', 'I'))
   await county.take(id, 'respond', await respond('I'))
@@ -209,7 +209,7 @@ test('what the county commands the township can neither talk down nor steer', as
     expect(await town.refused(id, step, answers)).toContain('按现有情况不能')
 })
 
-test('the county that has asked the prefecture calls who goes meanwhile, and can ask again', async () => {
+test('after escalating to the prefecture, the county can still dispatch units and escalate again', async () => {
   const { town, county, land, prefecture } = desks
   const id = await town.open('event', report('桥断了', 'II'))
   await county.take(id, 'toPrefecture', { level: 'II', need: '舟桥' })
@@ -219,7 +219,7 @@ test('the county that has asked the prefecture calls who goes meanwhile, and can
   expect(await titles(prefecture, id)).toEqual(['指挥调度：待州市接手指挥'])
 })
 
-test('those above hear only of the unit that is late, once; the duty room speaks for it or releases it', async () => {
+test('only the overdue unit is escalated, once, and the duty room can report for it or release it', async () => {
   const { town, county, land, health } = desks
   const above = await deskAt(testApp, '马秘书', inCounty)
   for (const [step, answers] of [

@@ -1,4 +1,6 @@
-/** Given a number that is not what it should be: whoever keeps the records puts them right, or explains it, and the next level has the last word. */
+/**
+ * Tests disputed figures (数字不对): the owner of the records corrects or explains the figure, and the next level makes the final decision.
+ */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import * as contract from '#contract/core/cases'
@@ -30,7 +32,7 @@ const doubts = async (who: Person, name: string) => {
 }
 const own = (who: Person, caseId: string) => who.call(contract.getMyCase, { params: { caseId } })
 
-test('the superior doubts a figure of a branch, whoever keeps its records puts them right, and it rests unless it is still wrong', async () => {
+test('when a superior disputes a figure, the branch corrects its records and the superior may still insist', async () => {
   const { id } = await above.person.call(contract.openMyCase, await doubts(above.person, branch))
   expect(await recorder.waiting()).toEqual(['数字不对：待核对'])
   await recorder.take(id, 'correct', { correction: '12月8日主题党日的记录补确认了' })
@@ -40,7 +42,7 @@ test('the superior doubts a figure of a branch, whoever keeps its records puts t
   expect((await above.person.call(listNotifications)).items.map(({ title }) => title.zh).join()).toContain('数字不对')
 })
 
-test('a branch doubts a figure of its township, is told why, and asks the next level', async () => {
+test("a branch that disputes a township's figure gets an explanation and can appeal to the next level", async () => {
   const { id } = await recorder.person.call(contract.openMyCase, await doubts(recorder.person, town))
   await committee.take(id, 'explain', { explanation: '还没有另一人确认，确认了才算' })
   const step = { params: { caseId: id, entryId: randomUUID() }, body: { step: 'insist', seen: 2 } }
@@ -51,13 +53,13 @@ test('a branch doubts a figure of its township, is told why, and asks the next l
   expect(await paperOf(testApp, recorder.person, id), 'signed by who checked').toMatch(/数据核对说明.*同镇里的说明.*甲县委（盖章）/s)
 })
 
-test('where whoever doubts a figure is the only one who keeps the records, the superior checks it', async () => {
+test("the superior checks a figure that is disputed by the branch's only recorder", async () => {
   const alone = await testApp.signIn('RECORDER', '乙村党支部', { name: '赵德明' })
   expect(await alone.call(contract.openMyCase, await doubts(alone, '乙村党支部'))).toMatchObject({ waitsFor: [{ name: { zh: town } }] })
   expect(await committee.waiting()).toEqual(['数字不对：待核对'])
 })
 
-test('nobody is asked about what they have nothing to do with', async () => {
+test('disputing a figure of an unrelated organisation is rejected', async () => {
   const refusal = await recorder.person.refusal(contract.openMyCase, await doubts(recorder.person, '丙村党支部'))
   expect(refusal).toMatchObject({ fields: [{ path: 'body.answers.place' }] })
 })

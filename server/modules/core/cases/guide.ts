@@ -1,4 +1,4 @@
-/** How something is done, told to whoever thinks of asking for it: from the definition, with the times as they read today. */
+/** Builds the applicant's guide to a procedure from its definition, with the time limits in force today. */
 import type { getProcedure, listProcedures } from '#contract/core/procedures'
 import type { ReturnsOf } from '#contract/operation'
 import { DomainError, type LocalizedText } from '#platform'
@@ -44,7 +44,7 @@ const whoIs = (side: Side | undefined): LocalizedText =>
               ? { zh: '上级党组织', en: 'the superior organisation' }
               : { zh: '党组织', en: 'the organisation' }
 
-/** What it is, who begins it, and where it belongs. */
+/** Summarises a procedure: its name, who may open it, and what its cases belong to. */
 export function rowOf(defined: Procedure<CompiledCondition>): Omit<ReturnsOf<typeof listProcedures>['items'][number], 'spelt'> {
   const { code, version, words, about, sides, opens, group, local, voluntary, area = 'services', agencies = false } = defined
   const by = list(opens.by).map((name) => sides[name])
@@ -66,7 +66,7 @@ export function rowOf(defined: Procedure<CompiledCondition>): Omit<ReturnsOf<typ
   }
 }
 
-/** The usual way, from the opening to the best end: the first step of each state. */
+/** Lists the usual path from opening to a successful end, by following the first step of each state. */
 function wayOf(defined: Procedure<CompiledCondition>): ReturnsOf<typeof getProcedure>['way'] {
   const { opens, states, sides, forms } = defined
   const way: ReturnsOf<typeof getProcedure>['way'] = []
@@ -87,7 +87,7 @@ function wayOf(defined: Procedure<CompiledCondition>): ReturnsOf<typeof getProce
   return way
 }
 
-/** The step of an agency that leads from the opening straight to a good end. */
+/** Finds the step with which an agency completes a new case on the spot, if there is one. */
 function spotOf(defined: Procedure<CompiledCondition>): ReturnsOf<typeof getProcedure>['spot'] {
   for (const [step, { words, form = null, by, to }] of stepsAt(defined, defined.opens.state)) {
     const side = defined.sides[list(by)[0] ?? '']
@@ -97,7 +97,10 @@ function spotOf(defined: Procedure<CompiledCondition>): ReturnsOf<typeof getProc
   return undefined
 }
 
-/** @throws DomainError NOT_FOUND */
+/**
+ * Returns a procedure's forms, usual path and time limits.
+ * @throws DomainError NOT_FOUND
+ */
 export function guide(code: string, version: number | undefined): ReturnsOf<typeof getProcedure> {
   const defined = findProcedure(code, version)
   if (defined === undefined) throw new DomainError('NOT_FOUND')

@@ -1,4 +1,4 @@
-/** Cases 办件: whatever somebody asks for, from the form to the answer, by procedures that are data (procedures/). */
+/** Cases (办件): runs applications and other workflows from the form to the decision. The procedures are defined as data in procedures/. */
 import { followingMoves, openWorkHook } from '#modules/directory/organisations'
 import type { Module } from '#platform'
 import type { Found } from '#procedures'

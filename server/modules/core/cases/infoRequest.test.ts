@@ -1,4 +1,4 @@
-/** Given a county bureau that wants something from its townships: what is on record is not asked for again, the rest is agreed to, reported, and questioned. */
+/** Tests information requests to lower units (向下级要材料): duplicate detection, approval, submissions and objections. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import * as contract from '#contract/core/cases'
@@ -43,7 +43,7 @@ const until = addDays(today, 20)
 const owes = `报材料：${rest.rest}`
 const shownTo = async ({ person }: Desk) => (await person.call(listShown, { query: { procedure: 'info-request' } })).items
 const whole = ({ person, organisationId }: Desk, caseId: string) => person.call(contract.getCase, { params: { organisationId, caseId } })
-/** A request that stands. */
+/** Creates an approved request and returns its id. */
 async function asked(more = {}): Promise<string> {
   const id = await desks.clerk.open('info-request', { known: ['MEMBERS'], ...rest, until, ...more })
   await desks.head.take(id, 'agree')
@@ -57,7 +57,7 @@ async function objects(id: string, more = {}): Promise<string> {
   return (await desks.town.person.call(contract.openMyCase, { params: { caseId: randomUUID() }, body })).id
 }
 
-test('a request for what is on record ends at once, and says where it is', async () => {
+test('a request for data that the platform already has is rejected at once with an explanation', async () => {
   const id = await desks.clerk.open('info-request', { known: ['CASES', 'REGISTERS'] })
   expect(await whole(desks.clerk, id)).toMatchObject({
     end: 'refused',
@@ -72,13 +72,13 @@ test.each([
   ['1. 独居老人户数；2. 本季度三会一课完成情况和流动党员台账', 'ON_RECORD', { found: ['DUTIES', 'FLOATING'] }],
   ['困难党员名单', 'TO_AGREE', { match: 'ALIKE', items: '困难党员名单', found: ['MEMBERS'] }],
   ['敬老院空床位', 'TO_AGREE', { match: 'NONE' }],
-])('what is typed is compared with what is on record: %s', async (typed, state, answers) => {
+])('the request text is compared with the data that the platform already has: %s', async (typed, state, answers) => {
   const id = await desks.clerk.open('info-request', { ...rest, rest: typed, until })
   expect(await whole(desks.clerk, id)).toMatchObject({ state, entries: [{}, { step: 'sort', answers }] })
   if (state === 'TO_AGREE') await desks.clerk.take(id, 'stop')
 })
 
-test('it may be for some units only; one that nobody would get is refused', async () => {
+test('a request can address selected units, and one with no recipient is rejected', async () => {
   const id = await asked({ only: '金水河镇' })
   expect((await whole(desks.clerk, id)).entries[0]?.answers).toMatchObject({ whom: '金水河镇便民服务中心', units: 1 })
   expect([await desks.town.waiting(), await desks.neighbour.waiting()]).toEqual([[owes], []])
@@ -96,7 +96,7 @@ test('it may be for some units only; one that nobody would get is refused', asyn
   await desks.clerk.take(opened.id, 'stop')
 })
 
-test('a department of a prefecture asks its own kind in the counties', async () => {
+test("a prefecture department's request goes to the same department in the counties", async () => {
   const above = await deskAt(testApp, '州民政', '532500000000', 'CIVIL_AFFAIRS')
   const id = await above.open('info-request', { ...rest, level: 'COUNTY', until })
   await (await deskAt(testApp, '州局长', '532500000000', 'CIVIL_AFFAIRS', 'AGENCY_HEAD')).take(id, 'agree')
@@ -104,7 +104,7 @@ test('a department of a prefecture asks its own kind in the counties', async () 
   await above.take(id, 'stop')
 })
 
-test('the rest is agreed to by another person, who sees what it costs; then those below read it, and report', async () => {
+test('a second person sees the workload and approves the request, then the addressed units see it and submit', async () => {
   const id = await desks.head.open('info-request', { ...rest, until })
   expect(await desks.head.waiting(), 'whoever wrote it does not agree to it').toEqual([])
   expect((await desks.government.person.call(listMyTasks)).items).toMatchObject([
@@ -135,7 +135,7 @@ test('the rest is agreed to by another person, who sees what it costs; then thos
   expect(await shownTo(desks.town)).toEqual([])
 })
 
-test('whoever has to report objects without a name; whoever asks answers, the next level decides, and then it stops', async () => {
+test('a recipient objects anonymously, the requester replies, and the next level can stop the request', async () => {
   const id = await asked()
   const objection = await objects(id)
   expect(await desks.head.waiting()).toEqual(['这份材料不该报：待答复'])
@@ -149,7 +149,7 @@ test('whoever has to report objects without a name; whoever asks answers, the ne
   expect(await shownTo(desks.town)).toEqual([])
 })
 
-test('one that should not burden whoever objects goes on for the others', async () => {
+test('excusing the objecting unit leaves the request active for the others', async () => {
   const id = await asked()
   const nameless = await objects(id)
   expect(await desks.head.refused(nameless, 'excuse'), 'nobody knows who').toContain('按现有情况不能')
@@ -162,7 +162,7 @@ test('one that should not burden whoever objects goes on for the others', async 
   await desks.clerk.take(id, 'stop')
 })
 
-test('what recurs comes back each time, with the day of that time', async () => {
+test('a recurring request creates a task for each due date', async () => {
   const day = (n: number) => addDays(today, n)
   const id = await asked({ every: 'WEEK', firstOn: day(1) })
   expect((await whole(desks.clerk, id)).entries[0]?.answers).toMatchObject({ times: 3, hours: 21 })
@@ -182,13 +182,13 @@ test('what recurs comes back each time, with the day of that time', async () => 
   await desks.clerk.take(id, 'stop')
 })
 
-test('it ends by itself on its day', async () => {
+test('a request closes automatically after its end date', async () => {
   const id = await asked({ firstOn: until })
   await testApp.passTime(new Date(`${addDays(until, 1)}T09:00:00+08:00`))
   expect(await whole(desks.clerk, id)).toMatchObject({ end: 'done', stateWords: { zh: '到期，已停报' } })
 })
 
-test('it ends after a year, whatever day was written', async () => {
+test('a request lasts at most a year, even with a later end date', async () => {
   const id = await desks.clerk.open('info-request', { ...rest, every: 'MONTH', firstOn: addMonths(today, 1), until: '2099-12-31' })
   expect((await whole(desks.clerk, id)).entries[0]?.answers).toMatchObject({ times: 12 })
   await desks.head.take(id, 'agree')
@@ -199,7 +199,7 @@ test('it ends after a year, whatever day was written', async () => {
   expect(items.find((row) => row.id === id)?.due?.slice(0, 4)).toBe(String(Number(dayOf(new Date()).slice(0, 4)) + 1))
 })
 
-test('a party organisation asks in the same way', async () => {
+test('a party organisation can make requests in the same way', async () => {
   const writer = deskOf(await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '周丽萍' }), testApp.node('甲镇党委').id)
   const above = deskOf(await testApp.signIn('ORG_DEPARTMENT', '甲县委', { name: '杨志强' }), testApp.node('甲县委').id)
   const id = await writer.open('info-request', { ...rest, level: 'BRANCH', firstOn: addDays(until, 30), until: addDays(until, 30) })

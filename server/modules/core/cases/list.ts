@@ -1,4 +1,4 @@
-/** Cases of an office, and those of a person. Each list walks one index; nothing is counted. */
+/** Lists the cases of an office or a person. Each list scans one index and returns no total count. */
 import { prefixOf } from '#modules/directory/areas'
 import type { listCases, listMyCases } from '#contract/core/cases'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
@@ -33,7 +33,7 @@ interface Listed {
   entries: number
   due: string | null
   late?: boolean
-  /** Of a turn: where the office itself stands, and when its minutes run out. */
+  /** From the turn: `stands` is this office's own state, and `dueAt` its deadline if measured in minutes. */
   stands?: string | null
   dueAt?: string | null
   key: string
@@ -43,7 +43,7 @@ const columns = sql`k.id, k.received_by, k.county, k.number, k.procedure, k.vers
   coalesce((select c.name from cases.concerned c where c.county = k.county and c.case_id = k.id order by c.field limit 1),
     (select e.by_name from cases.entry e where e.county = k.county and e.case_id = k.id and e.place = 1 and k.applicant_id is not null), '') as name`
 
-/** Does the reader speak for a side: for themselves, or for a member of their branch? */
+/** Checks whether the reader acts for a side, either personally or on behalf of a member of their branch. */
 type Speaks = (side: Side | undefined, member: string | undefined, receivedBy: string) => boolean
 
 async function presented(ctx: Context, services: Keys, rows: readonly Listed[], speaks: Speaks, waiting = false): Promise<Row[]> {
@@ -81,7 +81,10 @@ async function presented(ctx: Context, services: Keys, rows: readonly Listed[], 
   })
 }
 
-/** The latest answers to the questions that lists show, by case. Kinds without such questions are not opened. @param also other questions that are wanted */
+/**
+ * Loads the latest answers to the fields marked `listed`, by case id. Cases without such fields are not decrypted.
+ * @param also further fields to include
+ */
 export async function listedIn(
   ctx: Context,
   services: Keys,
@@ -115,8 +118,8 @@ export async function listedIn(
 }
 
 /**
- * Ids of those of these cases that the caller is kept from. Whoever is on such a list is among the hands of a turn, but so is whoever merely took a step:
- * only the case itself tells them apart.
+ * Returns the ids of the given cases from which the caller is excluded. `turn.hands` contains excluded accounts, but also accounts that
+ * only took a step, so each candidate case is loaded to check.
  */
 export async function apartFrom(
   ctx: Context,
@@ -136,7 +139,7 @@ export async function apartFrom(
   return apart
 }
 
-/** SQL: does the turn `t` at this office wait for the caller, who may do that there and had no hand in it? */
+/** SQL: true if the caller may act on turn `t` at this office: they have the permission, and separation of duties does not bar them. */
 export const isFor = ({ account, post }: Context, node: Pick<Node, 'id'>, turn = 't'): RawBuilder<boolean> => {
   const [may, hands] = [sql`${sql.ref(`${turn}.may`)}`, sql`${sql.ref(`${turn}.hands`)}`]
   return sql<boolean>`
@@ -144,14 +147,20 @@ export const isFor = ({ account, post }: Context, node: Pick<Node, 'id'>, turn =
       select from platform.account a where a.id = ${account.id} and ${isOneOf({ accounts: hands, subjects: hands })})))`
 }
 
-/** Where a list by day goes on. @throws DomainError INVALID */
+/**
+ * Parses the cursor of a list that is ordered by date and id.
+ * @throws DomainError INVALID
+ */
 export function decode(cursor: string): [day: string, id: string] {
   const [day, id] = cursor.split('~')
   if (isDay(day) && isId(id)) return [day, id]
   throw invalidCursor()
 }
 
-/** 阿卜杜热合曼·买买提依明 is written with many dots: names are kept and looked for with one, and without blanks between characters. */
+/**
+ * Normalises a name for storage and search. Unifies the dot variants in names like 阿卜杜热合曼·买买提依明, and removes spaces between
+ * Chinese characters.
+ */
 export const withOneDot = (name: string): string =>
   name
     .trim()
@@ -159,7 +168,7 @@ export const withOneDot = (name: string): string =>
     .replaceAll(/(?<=\p{Script=Han})\s+(?=\p{Script=Han})/gu, '')
 const dotted = new RegExp(`\\s*[${nameDots}]\\s*`, 'g')
 
-/** SQL: a number that was typed, as a condition on `cases.concerned c` or on the case itself; undefined for anything else. */
+/** SQL: matches case `k` by case number, identity number or phone number. Returns undefined if the search text is none of these. */
 function matching({ secrets }: Pick<Services, 'secrets'>, typed: string): RawBuilder<boolean> | undefined {
   const of = (condition: RawBuilder<unknown>) =>
     sql<boolean>`exists (select from cases.concerned c where c.county = k.county and c.case_id = k.id and ${condition})`
@@ -170,7 +179,7 @@ function matching({ secrets }: Pick<Services, 'secrets'>, typed: string): RawBui
   return undefined
 }
 
-/** SQL: does the case `k` concern this place, or one within it? */
+/** SQL: true if case `k` concerns this area or an area within it. */
 function isOfArea(code: string): RawBuilder<unknown> {
   const stem = prefixOf(code)
   return stem === code ? sql`k.area_code = ${code}` : sql`starts_with(k.area_code, ${stem})`
@@ -178,7 +187,10 @@ function isOfArea(code: string): RawBuilder<unknown> {
 
 const voluntary = procedures.filter((defined) => defined.voluntary).map(({ code }) => code)
 
-/** Cases of an office: those that wait for it, the first due first; all it had a hand in, or what a number counted, the newest first. */
+/**
+ * Lists an office's cases. The `waiting` view is sorted by due date. The other views (all cases it took part in, or the cases behind a
+ * statistic) show the newest first.
+ */
 export async function listOfOffice(
   ctx: Context,
   services: Keys,
@@ -192,16 +204,16 @@ export async function listOfOffice(
   const filters = sql.join(
     [
       ...(counts === undefined ? [] : [counts, isCounted]),
-      // A number counts every case: whoever reads the numbers sees that there is one, and of one that is not theirs no more than that.
+      // Statistics count every case, so their readers see a row for each. Name and answers are removed below if they may not read the case.
       ...(counts !== undefined && seesNumbers
         ? []
         : [sql`${itsKind} = any(${kinds.filter((defined) => mayRead(ctx, defined, node)).map(({ code }) => code)}::text[])`]),
-      // Cases of party organisations below are read by whoever looks after them, not by every post at their superior.
+      // Cases of lower party organisations are visible only to supervising roles, not to every post at the superior.
       ...(seesNumbers || (q === undefined && counts === undefined)
         ? []
         : [sql`(k.received_by = ${node.id} or k.procedure <> all(${kinds.filter(isOfOrganisation).map(({ code }) => code)}::text[]))`]),
       sql`(k.procedure <> all(${voluntary}::text[]) or (k.closed_on is null and k.received_by = ${ctx.post.node.id}))`,
-      // Agencies stand below the organisation at the top, which does not therefore find their cases.
+      // Agencies are below the top organisation in the tree, but its searches must not find their cases.
       ...(q === undefined || isAgency(node)
         ? []
         : [hadHand(sql`${new Scope(node.path).covers(sql`t.path`)} and t.path not like '%/gov/%'`)]),
@@ -215,7 +227,7 @@ export async function listOfOffice(
     sql` and `,
   )
   const page = { day, id, filters, limit }
-  // These have indexes of their own, and fewer cases than a large office.
+  // These filters have their own indexes, and match fewer cases than a large office has.
   const isNarrow = about !== undefined || (area !== undefined && !area.endsWith('000'))
   const rows =
     q !== undefined
@@ -265,9 +277,9 @@ interface Page {
   limit: number
 }
 
-/** Found by what was typed, among the cases that this office or one below it had a hand in; the newest first. */
+/** Searches the cases that this office or a lower one took part in, newest first. */
 async function found(ctx: Context, services: Keys, node: Node, typed: string, page: Page): Promise<Listed[]> {
-  // A number is one, wherever it was asked for. A former one may look like anything.
+  // Numbers are unique across areas. A former case number can have any format, so it is always looked up.
   const isOurs = hadHandWithin(node)
   const numbered = matching(services, typed)
   const [formerly, others] = await Promise.all([
@@ -281,13 +293,16 @@ async function found(ctx: Context, services: Keys, node: Node, typed: string, pa
   return newest(ctx, sql`k.id = any(${ids}::uuid[])`, page)
 }
 
-/** Answers are sealed, so no index finds their words: this many of the office's newest cases are opened. */
+/** Answers are encrypted and cannot be indexed, so text search decrypts at most this many of the office's newest cases. */
 const mostOpened = 500
 
-/** An agency's older ones are nearly all services, which are found by name and number. */
+/** How many days back text search goes at an agency. Its older cases are nearly all services, which are found by name or number. */
 const daysOfAgency = 366
 
-/** Ids of cases of this office whose listed answers hold these words. @param from the page is full without those opened before this day */
+/**
+ * Returns the ids of this office's cases whose listed answers contain the search text.
+ * @param from cases before this date are skipped, because the page is already full without them
+ */
 async function saying(ctx: Context, services: Keys, node: Node, typed: string, from?: string): Promise<string[]> {
   const first = isAgency(node) ? addDays(dayOf(ctx.now), -daysOfAgency) : '-infinity'
   const rows = await ctx.query(sql<Pick<Listed, 'id' | 'county' | 'procedure' | 'version'>>`
@@ -303,14 +318,14 @@ const newest = (ctx: Context, which: RawBuilder<unknown>, { day, id, filters, li
     where ${which} and ${filters} and ${day === undefined ? sql`true` : sql`(k.opened_on, k.id) < (${day}::date, ${id}::uuid)`}
     order by k.opened_on desc, k.id desc limit ${limit + 1}`)
 
-/** Who the caller is, as cases know people: a natural person and a member. */
+/** Returns the ids by which cases refer to the caller: the person id and the member id. */
 const selves = ({ account: { personId, subjectId } }: Context): string[] => [personId, subjectId].filter((id) => id !== null)
 
-/** SQL: did the caller ask for the case `k`, or are they named in it? */
+/** SQL: true if the caller is the applicant of case `k` or is named in it. */
 export const isOwn = (ctx: Context): RawBuilder<boolean> =>
   sql<boolean>`exists (select from cases.turn t where t.county = k.county and t.case_id = k.id and t.person_id = any(${selves(ctx)}::uuid[]))`
 
-/** What a person has asked for or is to do, the newest first. */
+/** Lists the cases in which the caller is the applicant or is named, newest first. */
 export async function listOwn(ctx: Context, services: Keys): Promise<ReturnsOf<typeof listMyCases>> {
   const rows = await ctx.query(sql<Listed>`
     select ${columns}, k.due_on as due, '' as key from cases.turn t join cases.case k on k.county = t.county and k.id = t.case_id
@@ -320,7 +335,10 @@ export async function listOwn(ctx: Context, services: Keys): Promise<ReturnsOf<t
   return { items: await presented(ctx, services, rows, speaks) }
 }
 
-/** What lists show of the cases of a kind that name these members and stand in one of these states, as far as whoever asks may read them. */
+/**
+ * Loads the listed answers of the cases that have this procedure, are in one of these states and name these members. Omits cases that the
+ * caller may not read.
+ */
 export async function saidOfMembers(
   ctx: Context,
   services: Keys,
@@ -334,7 +352,7 @@ export async function saidOfMembers(
   return rows.flatMap(({ id, memberId }) => (said.has(id) ? [{ id, memberId, said: said.get(id) ?? {} }] : []))
 }
 
-/** Ids of the caller's cases that are not done yet. */
+/** Returns the ids of the caller's 20 newest open cases. */
 export async function openCasesOf(ctx: Context): Promise<string[]> {
   const rows = await ctx.query(sql<{ id: string }>`
     select k.id from cases.turn t join cases.case k on k.county = t.county and k.id = t.case_id
@@ -342,7 +360,10 @@ export async function openCasesOf(ctx: Context): Promise<string[]> {
   return rows.map(({ id }) => id)
 }
 
-/** Ends of the identity numbers of those a person has asked something for: whoever has only their telephone does not know them. */
+/**
+ * Returns the last four characters of the identity numbers in a person's applications. An attacker who has only the person's phone does not
+ * know them.
+ */
 export async function endsInCases(ctx: Context, { secrets }: Pick<Services, 'secrets'>, personId: string): Promise<string[]> {
   const rows = await ctx.query(sql<{ sealed: Buffer }>`
     select c.identity_sealed as sealed from cases.case k join cases.concerned c on c.county = k.county and c.case_id = k.id and c.identity_sealed is not null

@@ -1,6 +1,4 @@
-/**
- * 村务广播申请 from asking to the 广播单: sent back once and corrected, and with money agreed to by a secretary who did not check it.
- */
+/** Tests village broadcast requests (村务广播申请) from application to the broadcast slip (广播单). */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import * as contract from '#contract/core/cases'
@@ -42,7 +40,7 @@ const take = async (who: Person, caseId: string, step: string, seen: number, ans
 const takeOwn = (caseId: string, step: string, seen: number, answers?: Record<string, unknown>) =>
   member.call(contract.moveMyCase, { params: { caseId, entryId: randomUUID() }, body: { step, seen, answers } })
 
-test('sent back once, corrected, accepted: the member holds the slip', async () => {
+test('a request that is returned, corrected and accepted produces a broadcast slip', async () => {
   const caseId = await ask(water)
   expect((await recorder.call(listMyTasks)).items.map(({ title }) => title.zh)).toContain('村务广播申请：待审核')
   await take(recorder, caseId, 'sendBack', 1, { fault: '写明几点停水' })
@@ -55,8 +53,7 @@ test('sent back once, corrected, accepted: the member holds the slip', async () 
   expect(readPdf(slip.rawPayload).text).toMatch(/广播单.*李阿香：.*同意广播.*明天上午8点到11点停水.*■早上一次/s)
 })
 
-// Was: to be announced last week.
-test('nothing is announced on a day that has passed', async () => {
+test('a broadcast date in the past is rejected', async () => {
   const late = { ...water, day: addDays(tomorrow, -2) }
   const asked = { params: { caseId: randomUUID() }, body: { procedure: 'loudspeaker', version: 1, answers: late } }
   expect(await member.refusal(contract.openMyCase, asked)).toMatchObject({ code: 'INVALID', fields: [{ path: 'body.answers.day' }] })
@@ -66,13 +63,13 @@ test('nothing is announced on a day that has passed', async () => {
   expect(await member.refusal(contract.moveMyCase, corrected)).toMatchObject({ code: 'INVALID', fields: [{ path: 'body.answers.day' }] })
 })
 
-test('withdrawn before anybody decided', async () => {
+test('a request can be withdrawn before the decision', async () => {
   const caseId = await ask(water)
   await takeOwn(caseId, 'withdraw', 1)
   expect(await member.call(contract.getMyCase, { params: { caseId } })).toMatchObject({ end: 'withdrawn' })
 })
 
-test('what concerns money is agreed to by a secretary who did not check it', async () => {
+test('a broadcast about money needs approval from a secretary who did not review it', async () => {
   const caseId = await ask(levy)
   await take(recorder, caseId, 'accept', 1)
   expect(await member.call(contract.getMyCase, { params: { caseId } })).toMatchObject({ end: null })

@@ -1,4 +1,4 @@
-/** Cases as they are counted, whatever their procedure: each once, at the place that received it, as `cases.<procedure>.<measure>`. */
+/** Case statistics. Each case is counted once, at the office that received it, as `cases.<procedure>.<measure>`. */
 import type { z } from 'zod'
 import { agencyId, placesAll, placesWithin } from '#modules/directory/agencies'
 import { type CaseMeasure, caseMeasureNames, systems } from '#contract/portal/measures'
@@ -9,20 +9,23 @@ import { findProcedure, procedures } from '#procedures/definitions'
 import { addMonths, dayOf } from '#rules'
 import { hadHand } from './search.ts'
 
-/** Words by code. What is only kept, such as a promise, is not counted, nor what is voluntary; what is sealed has numbers of its own or none. */
+/**
+ * Labels of the counted procedures, by code. Excludes record-only procedures (such as pledges), voluntary ones, and confidential (`sealed`)
+ * ones, which have their own statistics or none.
+ */
 const counted = new Map(
   procedures
     .filter((defined) => isHandled(defined) && (defined.sealed ?? defined.voluntary) !== true)
     .map(({ code, words }) => [code, words]),
 )
 
-/** SQL: `kindOf` the case `k`. */
+/** SQL equivalent of `kindOf` for case `k`. */
 export const itsKind = sql<string>`split_part(k.procedure, '.', 1)`
 
-/** SQL: does the case `k` count? */
+/** SQL: true if case `k` is included in statistics. */
 export const isCounted = sql<boolean>`${itsKind} = any(${[...counted.keys()]}::text[])`
 
-/** Every procedure that is counted stands in one of these lines. */
+/** The rows of the statistics. Every counted procedure belongs to one. */
 const lines = [
   ...systems,
   ...[...counted].flatMap(([code, words]) => (systems.some(({ kinds }) => kinds.includes(code)) ? [] : [{ code, words, kinds: [code] }])),
@@ -30,7 +33,7 @@ const lines = [
 
 export const kindsOf = (system: string): readonly string[] => lines.find(({ code }) => code === system)?.kinds ?? []
 
-/** States in which nobody is waited for: what was published stands there until its day. */
+/** Open states that need no user action, such as a publication that stays visible until its end date. */
 const atRest = procedures.flatMap((defined) =>
   Object.entries(defined.states).flatMap(([state, { end }]) => {
     const isWaiting = stepsAt(defined, state).some(([, { by }]) => list(by).some((side) => defined.sides[side] !== 'machine'))
@@ -40,13 +43,16 @@ const atRest = procedures.flatMap((defined) =>
 
 const isAwaited = sql<boolean>`${itsKind} || ' ' || k.state <> all(${atRest}::text[])`
 
-/** SQL: is somebody still to do something in the case `k`? */
+/** SQL: true if case `k` is open and needs a user action. */
 const isInHand = sql<boolean>`(k.closed_on is null and ${isAwaited})`
 
-/** SQL: was the case `k` open on this day or later? Indexes find these without reading the years before. */
+/** SQL: true if case `k` was open on or after this date. Indexes find these cases without reading earlier years. */
 const isRecent = (day: string) => sql<boolean>`(k.closed_on is null or k.closed_on >= ${day}::date)`
 
-/** SQL: which cases `k` each measure counts. @param month `2026-03` */
+/**
+ * SQL: the condition on case `k` for each measure.
+ * @param month such as `2026-03`
+ */
 export function countedAs(month: string): Record<CaseMeasure, RawBuilder<unknown>> {
   const first = `${month}-01`
   const inMonth = (day: RawBuilder<unknown>) => sql`${day} >= ${first}::date and ${day} < ${addMonths(first, 1)}::date`
@@ -60,16 +66,20 @@ export function countedAs(month: string): Record<CaseMeasure, RawBuilder<unknown
 
 export const isDepartment = ({ kind }: Pick<Node, 'kind'>): boolean => kind === 'DEPARTMENT'
 
-/** SQL: is `k` among the cases of this place? Most of a department's are received by others: it has those of its county that it had a hand in. */
+/**
+ * SQL: true if case `k` counts for this node. Other offices receive most of a department's cases, so a department counts the cases it took
+ * part in.
+ */
 export function isCountedFor(node: Node): RawBuilder<unknown> {
   if (!isDepartment(node)) return sql`k.received_by in (${placesWithin(node)})`
   const isOwn = sql`t.node_id = ${node.id} and t.first`
-  // What is counted in a county is little beside the years of a department; above the counties it is the other way round.
+  // A county has few counted cases compared with a department's years of turns, so start from the cases. Above county level the reverse is
+  // true.
   if (!node.county.endsWith('00')) return sql`k.county = ${node.county} and ${hadHand(isOwn)}`
   return sql`(k.county, k.id) in (select t.county, t.case_id from cases.turn t where ${isOwn})`
 }
 
-/** Is it the department that this procedure names, as an emergency names the emergency office? */
+/** Checks whether the procedure names this department as a side, as `event` names the emergency office. */
 export const isNamedBy = (node: Node, code: string): boolean =>
   Object.values(findProcedure(code)?.sides ?? {}).some(
     (side) => isOffice(side) && 'matter' in side && side.matter !== 'ANY' && node.id === agencyId(`${node.county}000000`, side.matter),
@@ -77,7 +87,10 @@ export const isNamedBy = (node: Node, code: string): boolean =>
 
 const nameOf = (measure: RawBuilder<unknown>) => sql`'cases.' || ${itsKind} || '.' || ${measure}`
 
-/** The numbers of a department. Several have a hand in one case, so no sum keeps them: they are counted among what is open or ended this month. */
+/**
+ * Counts a department's cases that are open or were closed this month. Several departments share one case, so no rollup stores these
+ * counts.
+ */
 export async function countHandled(ctx: Context, department: Node): Promise<Record<string, number>> {
   const month = dayOf(ctx.now).slice(0, 7)
   const each = Object.entries(countedAs(month)).map(([name, holds]) => sql`(${sql.lit(name)}, ${holds})`)
@@ -89,10 +102,10 @@ export async function countHandled(ctx: Context, department: Node): Promise<Reco
 
 const nothing = (): Record<CaseMeasure, number> => ({ open: 0, late: 0, opened: 0, closed: 0 })
 
-/** Under which names the numbers of each procedure are kept. */
+/** The measure keys of each procedure. */
 const keptAs = new Map([...counted.keys()].map((code) => [code, caseMeasureNames.map((name) => [name, `cases.${code}.${name}`] as const)]))
 
-/** Every line of figures, from the numbers of one or more places. */
+/** Sums the measures of one or more nodes into statistics rows. */
 export function figuresOf(places: readonly Readonly<Record<string, number>>[]): z.output<typeof SystemFigures>[] {
   const sumOf = (kinds: readonly string[]) => {
     const figures = nothing()
@@ -108,13 +121,16 @@ export function figuresOf(places: readonly Readonly<Record<string, number>>[]): 
   }))
 }
 
-/** SQL: the counted cases `k` of which this holds, with their places `p`. Some places are gone through one by one: the planner would read all that is open in the province. */
+/**
+ * SQL: the counted cases `k` that match the condition, joined to their receiving nodes `p`. Nodes given in `among` are queried one by one,
+ * because the planner would otherwise read every open case in the province.
+ */
 const received = (among: RawBuilder<unknown> | undefined, which: RawBuilder<unknown>) =>
   among === undefined
     ? sql`cases.case k join (${placesAll}) p on p.id = k.received_by and ${isCounted} and ${which}`
     : sql`(${among}) p(county, id) cross join lateral (select * from cases.case k where k.received_by = p.id and ${isCounted} and ${which} offset 0) k`
 
-/** SQL: the beginning of a day's month. Cases are counted first and named afterwards: to write a month out costs more than to read a case. */
+/** SQL: the start of a date's month. Group by this and format afterwards, because formatting a month costs more than reading a case. */
 export const monthOf = (day: RawBuilder<unknown>) => sql`date_trunc('month', ${day}::timestamp)`
 
 export const measures: readonly Counted[] = [
@@ -135,7 +151,7 @@ export const measures: readonly Counted[] = [
   },
 ]
 
-/** Where these cases are counted, and the day from which on. */
+/** Returns the nodes at which these cases are counted, with the opening dates. */
 export const countedAt = (ctx: Context, caseIds: readonly string[]) =>
   ctx.query(sql<{ county: string; organisationId: string; since: string }>`
     select distinct p.county, p.id as "organisationId", k.opened_on as since from ${received(undefined, sql`k.id = any(${caseIds}::uuid[])`)}`)

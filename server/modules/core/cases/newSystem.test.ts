@@ -1,8 +1,6 @@
 /**
- * docs/new-system.md tells how a procedure is added, by one that really runs. What is printed there is the file itself, and here it lives: asked for on a
- * phone, found by the branch, answered, on paper.
- *
- * Seen to fail: with a word changed in the document.
+ * docs/new-system.md explains how to add a procedure, using a real one as its example. These tests check that the document matches the
+ * source file and that the procedure works from application to PDF.
  */
 import { randomUUID } from 'node:crypto'
 import { readFileSync } from 'node:fs'
@@ -29,12 +27,12 @@ afterAll(() => testApp.close())
 
 const read = (path: string) => readFileSync(new URL(`../../../../${path}`, import.meta.url), 'utf8')
 
-test('the document shows the definition as it is', () => {
+test('the example in the document matches the procedure definition', () => {
   const [, shown] = /```ts\n([\s\S]*?)```/.exec(read('docs/new-system.md')) ?? []
   expect(shown).toBe(read('procedures/governance/roomLoan.ts'))
 })
 
-test('a member borrows the room: asked for on the phone, answered by the branch, with a paper', async () => {
+test('a member requests the room, the branch approves, and a PDF is issued', async () => {
   const caseId = randomUUID()
   const body = { procedure: 'room-loan', version: 1, answers: { purpose: '春节写春联', usedOn: dayOf(new Date()) } }
   expect(await member.call(contract.openMyCase, { params: { caseId }, body })).toMatchObject({ waitsFor: [{ name: { zh: branch } }] })
@@ -51,7 +49,7 @@ test('a member borrows the room: asked for on the phone, answered by the branch,
   expect(paper.status).toBe(200)
 })
 
-test('the only officer of a branch who asks for the room is answered by the superior', async () => {
+test('a request by the only officer of a branch is decided by the superior', async () => {
   const small = '乙村党支部'
   const [memberId = ''] = await testApp.addMembers(small, 1)
   const officer = await testApp.signIn('BRANCH_SECRETARY', small, { name: '李阿普', memberId })

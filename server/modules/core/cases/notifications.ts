@@ -1,4 +1,4 @@
-/** Whoever has to act is told, and the applicant whenever something has been decided: one line for an office, however many cases wait there. */
+/** Notifies applicants of progress and officers of pending work. An officer gets one notification for all pending cases at the office. */
 import { holds, innerRoles, type Permission, type Role, roleNames } from '#contract/roles'
 import { addJob, type Context, type Event, deleteNotifications, notify, type Projection, Scope, sql, retractNotifications } from '#platform'
 import { isOffice, list, stepsAt } from '#procedures'
@@ -12,11 +12,11 @@ interface Moved {
   procedure: string
   version: number
   state: string
-  /** The applicant; else the member for whom it waits, or who is named in it; else whoever wrote it down for an organisation. */
+  /** The recipient: the applicant, else the assigned or named member, else the user who opened the case for an organisation. */
   accountId: string
   tells: keyof typeof because
   organisationId: string | null
-  /** How many entries it had when it came into its state: it may come there again. */
+  /** The number of entries before the case entered its current state. Distinguishes repeated visits to the same state. */
   arrived: number
 }
 
@@ -37,7 +37,7 @@ export const tellOffices: Projection = {
     'organisations.organisation.moved',
   ],
   async apply(ctx, events) {
-    // Another office answers now, or an organisation has ended: what waits there is looked at soon (workflow/timeouts.ts).
+    // An agency or organisation has changed, so its pending cases may need another office (workflow/timeouts.ts).
     const changed = events.filter(({ type }) => !type.startsWith('cases.')).map(({ nodeId }) => nodeId)
     for (const { type, path } of events) if (type === 'organisations.organisation.moved') await lookBelow(ctx, path)
     if (changed.length > 0) await lookAgain(ctx, changed)
@@ -62,14 +62,14 @@ export const tellOffices: Projection = {
       offices.map(({ nodeId }) => nodeId),
     )
   },
-  // What people were told stays told.
+  // Sent notifications are not rebuilt.
   async reset() {},
 }
 
-/** Steps that the applicant took themselves are no news to them. */
+/** Notifies applicants of progress, except for steps that they took themselves. */
 async function tellApplicants(ctx: Context, moved: readonly Moved[], events: readonly Event[]): Promise<void> {
   const last = new Map(events.map((event) => [event.subjectId, event]))
-  // Whoever has just acted need not read that it was their turn.
+  // The user has just acted, so their earlier notification is obsolete.
   await deleteNotifications(
     ctx,
     moved.flatMap(({ id, accountId }) => (last.get(id)?.accountId === accountId ? [{ accountId, once: `cases.moved:${id}` }] : [])),
@@ -79,7 +79,7 @@ async function tellApplicants(ctx: Context, moved: readonly Moved[], events: rea
     moved.flatMap(({ id, number, procedure, version, state, accountId, tells, organisationId, arrived }) => {
       const { words, states, steps } = definitionOf(procedure, version)
       const event = last.get(id)
-      // What has changed elsewhere is news although the case stands where it stood.
+      // A step that reflects a related case or issues a document is notified even though the state is unchanged.
       const followed = steps[String(event?.data['step'])]
       const isNews = followed?.to === 'same' && (followed.follows ?? followed.paper) !== undefined
       const stands = isNews ? followed.words : states[state]?.words
@@ -105,7 +105,7 @@ async function tellApplicants(ctx: Context, moved: readonly Moved[], events: rea
   )
 }
 
-/** Does a case in this state wait for whoever applied, or was named? */
+/** Checks whether a case in this state waits for the applicant or a named member. */
 function isTheirs(procedure: string, version: number, state: string): boolean {
   const defined = definitionOf(procedure, version)
   return stepsAt(defined, state).some(([, { by }]) =>
@@ -113,13 +113,13 @@ function isTheirs(procedure: string, version: number, state: string): boolean {
   )
 }
 
-/** Whoever works on cases where they hold their post. */
+/** Roles that handle cases at their own node. */
 const working = roleNames.filter((role) => holds(role, 'take:case', true))
-/** SQL: is the post `p` such a one, today? */
+/** SQL: true if post `p` has such a role and is valid today. */
 const isAtWork = sql`p.role = any(${working}::text[]) and p.from_day <= platform.today() and (p.until_day is null or p.until_day >= platform.today())`
 const mostCounted = 100
 
-/** Each who holds a post at these offices hears how many cases they may act in; whoever had a hand in one is not waited for. */
+/** Notifies each officer at these offices of the number of cases they may act on. Omits cases from which separation of duties bars them. */
 async function tellWaiting(ctx: Context, nodeIds: readonly string[]): Promise<void> {
   const keyOf = (nodeId: string, role: Role) => `cases.toHandle:${nodeId}:${role}`
   const [turns, holders] = await Promise.all([
@@ -158,7 +158,7 @@ async function tellWaiting(ctx: Context, nodeIds: readonly string[]): Promise<vo
   )
 }
 
-/** Those who follow a case hear who is late in it, in place of what they last heard of it. */
+/** Notifies the offices that follow a case of the overdue units. Replaces their previous notification about the case. */
 async function tellFollowers(ctx: Context, { id: eventId, county, subjectId: id }: Event): Promise<void> {
   const followers = await ctx.query(sql<Pick<Moved, 'number' | 'procedure' | 'version' | 'accountId'> & { nodeId: string; late: string }>`
     select distinct on (p.account_id) k.number, k.procedure, k.version, p.account_id, t.node_id, l.late
@@ -183,13 +183,13 @@ async function tellFollowers(ctx: Context, { id: eventId, county, subjectId: id 
   )
 }
 
-/** Open cases of organisations that have another superior now. */
+/** Marks for rechecking the open cases of organisations that moved to another superior. */
 const lookBelow = (ctx: Context, path: string): Promise<unknown> =>
   ctx.query(sql`
     update cases.case set look_on = platform.today()
     where closed_on is null and received_by in (select id from organisations.organisation o where ${new Scope(path).covers(sql`o.path`)})`)
 
-/** Open cases that wait at offices of the same places. */
+/** Schedules a recheck of the open cases pending at the changed nodes, or at agencies in the same areas. */
 async function lookAgain(ctx: Context, changed: readonly string[]): Promise<void> {
   await ctx.query(sql`
     update cases.case k set look_on = platform.today() from cases.turn t

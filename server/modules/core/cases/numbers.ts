@@ -1,6 +1,6 @@
 /**
- * Numbers of cases: county, year and month, seven digits. Those whose seven digits begin with 9 are leased to counters in ranges; the others are drawn, so that
- * nobody can count on them.
+ * A case number is the county code, year and month, and seven digits. Numbers whose seven digits start with 9 are leased to counters in
+ * ranges. The others are random, so that they cannot be predicted.
  */
 import { randomInt } from 'node:crypto'
 import { type Context, DomainError, advisoryLock, type Node, type Services, sql, validationError } from '#platform'
@@ -8,26 +8,26 @@ import { dayOf } from '#rules'
 
 const firstLeased = 9_000_000
 const beyondLeased = 10_000_000
-/** What one person may lease in a month: a county has a million, and nobody uses them up for the others. */
+/** Monthly limit per account, so that one user cannot exhaust the county's one million leasable numbers. */
 const mostLeasedByOne = 10_000
 
 const numberOf = (county: string, day: string, digits: number): string =>
   `${county}${day.slice(2, 4)}${day.slice(5, 7)}${String(digits).padStart(7, '0')}`
 
-/** One that is not leased; a case may bear it already. */
+/** Returns a random number outside the leased range. It may already be in use. */
 export const anyNumber = (county: string, day: string): string => numberOf(county, day, randomInt(firstLeased))
 
-/** The keyed hash under which the secret of a case is kept. */
+/** Returns the keyed hashes used to store and look up a case's secret. */
 export const secretOf = ({ secrets }: Pick<Services, 'secrets'>, number: string, secret: string): Buffer[] =>
   secrets.lookups('case', `${number} ${secret}`)
 
-/** Does a case bear it? */
+/** Checks whether a case has this number. */
 const isBorne = async (ctx: Context, number: string): Promise<boolean> =>
   (await ctx.query(sql`select from cases.case where county = ${number.slice(0, 6)} and number = ${number}`)).length > 0
 
 /**
- * A number that no case bears. Of 20,000 cases in a county and month about 22 draw one that is taken. Two that draw the same at the same moment collide in the
- * table, and the second is done again.
+ * Generates an unused case number. With 20,000 cases in a county and month, about 22 need a second attempt. If two concurrent transactions
+ * pick the same number, the second violates the unique constraint and is retried.
  */
 export async function drawNumber(ctx: Context, county: string, day: string, draw = () => randomInt(firstLeased)): Promise<string> {
   for (;;) {
@@ -36,7 +36,7 @@ export async function drawNumber(ctx: Context, county: string, day: string, draw
   }
 }
 
-/** Has this leased number not arrived before? Whoever brings it too waits until this transaction has ended. */
+/** Checks that no case or slip has this leased number, and locks the number until the transaction ends. */
 export async function isUnused(ctx: Context, number: string): Promise<boolean> {
   const [, borne, slips] = await Promise.all([
     advisoryLock(ctx, `number ${number}`),
@@ -51,7 +51,10 @@ interface Range {
   count: number
 }
 
-/** The next range of this county and month; under the same id again, the same. @throws DomainError ID_TAKEN, WRONG_STATE when there are none left */
+/**
+ * Leases the next range of numbers for this county and month. Repeating an id returns the same range.
+ * @throws DomainError ID_TAKEN, or WRONG_STATE if no numbers are left
+ */
 export async function putLease(ctx: Context, { id: nodeId, county }: Node, id: string, count: number): Promise<Range> {
   const today = dayOf(ctx.now)
   const [least, most] = [numberOf(county, today, firstLeased), numberOf(county, today, beyondLeased - 1)]
@@ -83,7 +86,10 @@ export async function putLease(ctx: Context, { id: nodeId, county }: Node, id: s
   return { first, count }
 }
 
-/** When this number was leased to this office. @throws DomainError INVALID if it never was */
+/**
+ * Returns the time at which this number was leased to this office.
+ * @throws DomainError INVALID if it was not leased to this office
+ */
 export async function leasedAt(ctx: Context, node: Pick<Node, 'id'>, number: string): Promise<Date> {
   const lease = await ctx.find(sql<Range & { nodeId: string; at: string }>`
     select first, count, node_id, at from cases.lease where county = ${number.slice(0, 6)} and first <= ${number} order by first desc limit 1`)

@@ -1,4 +1,4 @@
-/** Opening a case, by the person themselves or at a counter for somebody who is there. */
+/** Opens cases, whether submitted by the applicant, at a counter, or by an organisation. */
 import { randomUUID } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
 import type { openMyCase } from '#contract/core/cases'
@@ -39,7 +39,10 @@ import { findProcedure } from '#procedures/definitions'
 
 type Opening = BodyOf<typeof openMyCase>
 
-/** What is applied for. @throws DomainError INVALID */
+/**
+ * Returns the definition of the requested procedure.
+ * @throws DomainError INVALID if it is unknown or confidential (`sealed`)
+ */
 export function definedIn({ procedure, version }: Pick<Opening, 'procedure' | 'version'>) {
   const defined = findProcedure(procedure, version)
   if (defined !== undefined && defined.sealed !== true) return defined
@@ -51,7 +54,10 @@ export function definedIn({ procedure, version }: Pick<Opening, 'procedure' | 'v
   )
 }
 
-/** The same with its form. @throws DomainError INVALID with the question that is answered wrongly */
+/**
+ * Validates the answers, and returns the procedure with its opening form.
+ * @throws DomainError INVALID naming the invalid field
+ */
 export function formOf({ answers, ...opening }: Opening) {
   const defined = definedIn(opening)
   const form = defined.forms[defined.opens.form] ?? {}
@@ -61,19 +67,22 @@ export function formOf({ answers, ...opening }: Opening) {
 
 interface New {
   id: string
-  /** Who opens it, by the sides of the definition. */
+  /** The side that opens the case, as named in the definition. */
   side: string
-  /** The natural person who asks; null where an organisation does. */
+  /** The applicant's person id. Null if the applicant is an organisation. */
   applicantId: string | null
-  /** The office that writes it down: a counter, where somebody is served, or the organisation itself. */
+  /** The office that enters the case: a counter, or the organisation itself. */
   at: Node | null
-  /** The party organisation to which it belongs; null: the place in the opening. */
+  /** The party organisation that owns the case. If null, the case belongs to the area given in the request. */
   organisation: Node | null
-  /** A leased one that nothing bears yet; without, one is drawn. */
+  /** An unused leased number. If absent, a number is generated. */
   number?: string | undefined
 }
 
-/** @throws DomainError INVALID with the question that is answered wrongly, NO_OFFICE, NOT_ON_ROSTER, ID_TAKEN */
+/**
+ * Validates an application and creates its case.
+ * @throws DomainError INVALID naming the invalid field, NO_OFFICE, NOT_ON_ROSTER, ID_TAKEN
+ */
 export async function open(ctx: Context, services: Services, { opening, ...about }: New & { opening: Opening }): Promise<CaseDetail> {
   const defined = definedIn(opening)
   const form = defined.forms[defined.opens.form] ?? {}
@@ -105,7 +114,7 @@ export async function open(ctx: Context, services: Services, { opening, ...about
 }
 
 /**
- * What a person may ask for once a year: whoever is named by their number, and where nobody is, whoever asks. The lock keeps two that are sent at once apart.
+ * Enforces `once: 'year'`, per identity number in the form or, if there is none, per applicant. A lock serialises concurrent requests.
  * @throws DomainError INVALID
  */
 export async function refuseSecond(
@@ -140,7 +149,7 @@ export async function refuseSecond(
   )
 }
 
-/** One is open already of this organisation, or of the member who is named, about the same thing. @throws DomainError INVALID */
+/** @throws DomainError INVALID if this organisation, or the named member, already has such an open case about the same selected item */
 async function refuseBeside(ctx: Context, { code, words, states }: CaseDetail['defined'], organisation: Node | null, answers: Answers) {
   const [[field, about] = []] = chosenIn(answers)
   const whose = organisation?.id ?? membersIn(answers)[0]?.[1].memberId
@@ -159,20 +168,20 @@ async function refuseBeside(ctx: Context, { code, words, states }: CaseDetail['d
   )
 }
 
-/** A step as it was taken before the case stood here. */
+/** A step that was taken before the case was created here. */
 export type Past = Omit<EntryRow, 'state'>
 
 interface Lived {
   id: string
-  /** Whose it is, or who opened it for a place; null where it belongs to what was chosen. */
+  /** The owner of the case, or the office that opened it for an area. Null if the case belongs to a selected item. */
   organisation: Node | null
   procedure: string
   rows: readonly Past[]
-  /** The place it concerns, where it belongs to one. */
+  /** The area code, for a case that belongs to an area. */
   areaCode?: string | undefined
 }
 
-/** A case that was lived elsewhere, as its steps tell it; the first is the opening. */
+/** Creates a case from an existing list of steps. The first step is the opening. */
 export const openWithPast = (
   ctx: Context,
   services: Services,
@@ -193,7 +202,7 @@ export const openWithPast = (
   })
 }
 
-/** A case that follows from another of the same person: theirs, served at the same counter, and opened by the secret of the same receipt. */
+/** Creates a follow-up case with the same applicant, counter and receipt secret as an existing case. */
 export async function openFrom(
   ctx: Context,
   services: Services,
@@ -208,7 +217,7 @@ export async function openFrom(
   return begin(ctx, services, { id, side: first?.side ?? '', applicantId, at, organisation: null, defined, areaCode, secret, rows })
 }
 
-/** The refusal of a matter that is decided at a level above the served area. */
+/** Builds the error for a matter that is decided at a level above the served area. */
 export const decidedAbove = (): DomainError =>
   validationError(
     'NO_OFFICE',
@@ -233,7 +242,7 @@ async function begin(
   const [[, about] = []] = chosenIn(answers)
   const [chosen] = belongsTo(defined) === 'chosen' && about !== undefined ? await findPlaces(ctx, [about.organisationId]) : []
   const owner = organisation ?? chosen
-  // A community's cases are found by their place; other cases are stored with the organisation's members.
+  // Community cases are stored in the county where the community lies. Other cases are stored with the organisation's members.
   const own = owner !== undefined && defined.local === true ? await locate(ctx, owner) : owner
   const areaCode = own === undefined ? place : `${own.county}000000`
   if (areaCode === undefined)
@@ -271,7 +280,7 @@ async function begin(
     closedOn: null,
     keySealed: sealed,
   }
-  // Whoever stands on a side acts from there.
+  // A step without a node is attributed to the office on its side.
   const acted = past.map((row) => ({ at: ctx.now.toISOString(), ...row, nodeId: row.nodeId ?? offices.get(row.side)?.id ?? null }))
   const rows = lived(defined, acted, county)
   const whole = { ...stored, defined, key, rows, life: lifeOf(defined, rows, county), offices }
@@ -288,7 +297,8 @@ async function begin(
         secret_sealed, secret_hash)
       values (${county}, ${id}, ${number}, ${code}, ${version}, ${stateOf(whole.life)}, ${areaCode}, ${organisationId}, ${stored.receivedBy}, ${applicantId}, ${openedOn}, ${sealed},
         ${secretHash === null ? null : services.secrets.seal(`${number} ${secret}`)}, ${secretHash})`),
-    // Whoever asks or is named may always look, and so may the counter that served them, the organisation to which it belongs, whoever receives it and whoever acted in its past.
+    // Completed turns grant read access to the applicant, named members, the counter, the owner, the receiving office and offices in
+    // earlier steps.
     ctx.query(sql`
       insert into cases.turn (county, id, case_id, side, node_id, path, person_id, since, done_on)
       select ${county}, gen_random_uuid(), ${id}, t.side, t.node_id, t.path, t.person_id, ${openedOn}, ${openedOn} from (
@@ -302,7 +312,7 @@ async function begin(
   return move(ctx, services, whole, null, true)
 }
 
-/** Where the case stood after each of these steps. */
+/** Replays the steps to compute the state after each one. */
 function lived(defined: CaseDetail['defined'], past: readonly Past[], at: string): EntryRow[] {
   let life: Life = { entries: [], answers: {}, at }
   return past.map((row) => {
@@ -315,7 +325,10 @@ function lived(defined: CaseDetail['defined'], past: readonly Past[], at: string
   })
 }
 
-/** Whoever is named stands on the roster of the organisation. @throws DomainError NOT_ON_ROSTER */
+/**
+ * Checks that every member named in the answers belongs to the organisation.
+ * @throws DomainError NOT_ON_ROSTER
+ */
 export async function refuseStrangers(
   ctx: Context,
   organisation: Pick<Node, 'county' | 'id' | 'path'>,
@@ -334,9 +347,9 @@ export async function refuseStrangers(
 }
 
 /**
- * The same case that was opened before under this id, if it is this very one. The table is split by county, so no key keeps two counties from opening a case
- * under one id: the lock does, and the look-up begins after it is held.
- * @throws DomainError ID_TAKEN
+ * Returns the existing case if this request is an idempotent replay. The table is distributed by county, so no constraint makes ids unique
+ * across counties. An advisory lock does that, and the lookup starts after the lock is acquired.
+ * @throws DomainError ID_TAKEN if a different case has this id
  */
 export async function openedBefore(
   ctx: Context,

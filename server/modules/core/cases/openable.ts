@@ -1,4 +1,7 @@
-/** What an organisation or an agency writes down itself. Opening and offering ask the same function, so nobody is offered what they would be refused. */
+/**
+ * Decides which procedures an organisation or agency may open itself. Listing and opening use the same check, so users are offered only
+ * what they may open.
+ */
 import { areaOf } from '#modules/directory/agencies'
 import { holds, isAgency } from '#contract/roles'
 import type { Context, Node } from '#platform'
@@ -8,7 +11,10 @@ import { isLocal } from './community.ts'
 import { consequencesOf } from './workflow/stepHooks.ts'
 import { officesOf, type CaseDetail } from './caseDetail.ts'
 
-/** The side on which the caller opens it there, if any. @param areaCode the place it concerns; undefined where it belongs to an organisation */
+/**
+ * Finds the side on which the caller may open this procedure at the node.
+ * @param areaCode the case's area; undefined for a case that belongs to an organisation
+ */
 export async function openingSide(
   ctx: Context,
   node: Node,
@@ -26,7 +32,7 @@ export async function openingSide(
   return allowed.find((name) => answering.get(name)?.id === node.id)
 }
 
-/** Codes of all that the caller can open there. */
+/** Lists the codes of the procedures that the caller may open at the node. */
 export async function listOpenable(ctx: Context, node: Node): Promise<string[]> {
   const [area, leads] = isAgency(node) ? [await areaOf(ctx, node.id), false] : [undefined, await isLocal(ctx, node)]
   const codes: string[] = []

@@ -1,13 +1,13 @@
-/** A person's other cases, wherever they run. Their rows hold no names and no answers, so whoever has one case may learn that much of the others. */
+/** Finds a person's other cases at any office. The rows contain no names or answers, so a reader of one case may see them. */
 import { type Context, type RawBuilder, sql } from '#platform'
 import type { Stored } from './caseDetail.ts'
 
 export type Other = Pick<Stored, 'county' | 'id' | 'number'>
 
 /**
- * @param hashes SQL: their identity number as `secrets.lookups` gives it
- * @param which SQL: a condition on the case `k`, and on the question `c.field` under which they stand in it
- * @returns the first five, the oldest first
+ * Finds up to five cases that concern a person, oldest first.
+ * @param hashes SQL: the hashes of the identity number, from `secrets.lookups`
+ * @param which SQL condition on case `k` and on `c.field`, the form field that names the person
  */
 export const casesOfPerson = (ctx: Context, hashes: RawBuilder<unknown>, which: RawBuilder<unknown>): Promise<Other[]> =>
   ctx.query(sql<Other>`

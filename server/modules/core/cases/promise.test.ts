@@ -1,9 +1,4 @@
-/**
- * 公开承诺, by the member in whatever post they act, and by the branch for those without a phone.
- *
- * Seen to fail as it was: refused with NOT_ON_ROSTER to a member who acted as guest or group leader; promised for a day that had passed; and an id used in two
- * counties answered 404, or opened a second case when both asked at once.
- */
+/** Tests public pledges (公开承诺), entered by a member acting in any post, or by the branch for members without a phone. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import * as contract from '#contract/core/cases'
@@ -39,7 +34,7 @@ const promising = (caseId: string, more: object = {}) => ({
   body: { procedure: 'promise', version: 1, answers: { text: '修好村口的路灯', ...more } },
 })
 
-/** The same person in another post. */
+/** Grants the member another post and returns a client that acts in it. */
 async function alsoAs(role: Role, nodeId: string): Promise<Person> {
   const id = randomUUID()
   const post = { id, accountId: member.accountId, role, nodeId, from: '2020-01-01', until: null, grantedBy: null }
@@ -47,7 +42,7 @@ async function alsoAs(role: Role, nodeId: string): Promise<Person> {
   return member.as(id)
 }
 
-test('what is one’s own is promised and followed in whatever post one acts', async () => {
+test('a member can make and update a pledge while acting in any post', async () => {
   const groupId = randomUUID()
   const secretary = await testApp.signIn('BRANCH_SECRETARY', branch)
   const body = { name: '第一党小组', leaderId: member.memberId, memberIds: [member.memberId] }
@@ -61,7 +56,7 @@ test('what is one’s own is promised and followed in whatever post one acts', a
   }
 })
 
-test('nobody promises for a day that has passed; the branch may write down later what was promised', async () => {
+test('a member cannot pledge for a past date, but the branch can record such a pledge afterwards', async () => {
   const refused = await member.refusal(contract.openMyCase, promising(randomUUID(), { dueOn: yesterday }))
   expect(refused).toMatchObject({ code: 'INVALID', fields: [{ path: 'body.answers.dueOn' }] })
   expect(refused.detail).toContain('“办成日期”已经过去')
@@ -77,7 +72,7 @@ test('nobody promises for a day that has passed; the branch may write down later
   expect(forms['promise']?.['dueOn']).toMatchObject({ notBefore: 'today' })
 })
 
-test('an id is one case in the whole province', async () => {
+test('a case id is unique across counties, even with concurrent requests', async () => {
   const caseId = randomUUID()
   await member.call(contract.openMyCase, promising(caseId))
   expect(await farAway.refusal(contract.openMyCase, promising(caseId))).toMatchObject({ status: 409, code: 'ID_TAKEN' })

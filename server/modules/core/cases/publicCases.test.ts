@@ -1,4 +1,4 @@
-/** Given a village that tells what it did with its money: written by one, checked by another, read by everybody, asked about, answered for all to see. */
+/** Tests a village's financial disclosure: drafting, review by a second person, publication, and public questions and answers. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import * as contract from '#contract/core/cases'
@@ -36,7 +36,7 @@ const titles = async (who: Person, query: object = {}) => (await who.call(listSh
 
 const signed = { publisher: '甲村村民委员会', overseen: '监督委员会李大山' }
 
-test('it is shown once another person has checked it', async () => {
+test('a disclosure becomes public only after a second person approves it', async () => {
   const fileId = randomUUID()
   const { name, mediaType } = await recorder.call(putFile, {
     params: { fileId },
@@ -81,7 +81,7 @@ test('it is shown once another person has checked it', async () => {
   })
 })
 
-test('it stands on the notice screen of its village, and not on that of the next', async () => {
+test("a disclosure appears only on its own village's notice screen", async () => {
   await testApp.inside((ctx) =>
     ctx.query(sql`update organisations.organisation set area_code = '532530102201' where id = ${at().organisationId}`),
   )
@@ -89,7 +89,7 @@ test('it stands on the notice screen of its village, and not on that of the next
   expect(await titles(testApp.stranger, { postedAt: '532530102202' })).toEqual([])
 })
 
-test('anybody asks about it, whoever disclosed it answers, and the answer stands beside it without a name', async () => {
+test("any user can ask about a disclosure, and the publisher's answer is shown without the asker's name", async () => {
   const choice = { params: { code: 'open-question', field: 'about' }, query: { county: '532530' } }
   const [chosen] = (await resident.call(listChoices, choice)).items
   expect(chosen).toMatchObject({ entryId: caseId, name: '三季度集体收支', organisationName: village })
@@ -112,7 +112,7 @@ test('anybody asks about it, whoever disclosed it answers, and the answer stands
   expect(JSON.stringify(await testApp.stranger.call(getShown, { params: { caseId: questionId } }))).not.toContain('张绍明')
 })
 
-test('a day that no calendar here reaches and an id that is none are told at their question', async () => {
+test('an out-of-range date or a malformed file id is rejected with the name of the field', async () => {
   const put = (answers: Record<string, unknown>) =>
     recorder.refusal(contract.openCase, {
       params: { ...at(), caseId: randomUUID() },
@@ -124,7 +124,7 @@ test('a day that no calendar here reaches and an id that is none are told at the
   expect(await put({ ...right, files })).toMatchObject({ fields: [{ path: 'body.answers.files' }] })
 })
 
-test('an answer that names others is for whoever asked alone', async () => {
+test('an answer that names other people is visible only to the asker', async () => {
   const { name, organisationId } = await testApp.stranger.call(getShown, { params: { caseId } })
   const id = randomUUID()
   const answers = { about: { entryId: caseId, name, organisationId }, question: '老王家领了多少？' }
@@ -135,7 +135,7 @@ test('an answer that names others is for whoever asked alone', async () => {
   expect(await resident.call(contract.getMyCase, { params: { caseId: id } })).toMatchObject({ end: 'done' })
 })
 
-test('what is taken back is gone for everybody, and is there to be corrected', async () => {
+test('a retracted disclosure and its questions are hidden while it awaits correction', async () => {
   expect(await recorder.call(contract.takeStep, step('takeBack', 4, { reason: '数字有误' }))).toMatchObject({ state: 'TAKEN_BACK' })
   expect(await titles(testApp.stranger, { procedure: 'disclosure' })).toEqual([])
   for (const gone of [caseId, questionId])
@@ -150,7 +150,7 @@ const stepIn = (name: string, seen: number, answers = {}) => ({
   body: { step: name, seen, answers },
 })
 
-test('whoever wrote it hears of each time it comes back, and of none once they have corrected it', async () => {
+test('the author is notified of each return, and correcting the disclosure removes the notification', async () => {
   const told = async () => {
     await testApp.catchUp()
     return (await recorder.call(listNotifications)).items.filter(({ title }) => title.zh.includes('：待修改')).length
@@ -166,7 +166,7 @@ test('whoever wrote it hears of each time it comes back, and of none once they h
   }
 })
 
-test('a reason of blanks is none, and a day that ends what is shown lies ahead', async () => {
+test('a blank reason and an end date in the past are rejected', async () => {
   const refused = async (who: Person, asked: ReturnType<typeof stepIn>) => (await who.refusal(contract.takeStep, asked)).fields[0]?.path
   expect(await refused(secretary, stepIn('sendBack', 5, { fault: ' \n ' }))).toBe('body.answers.fault')
   const body = { procedure: 'disclosure', version: 1, answers: { ...rule, until: '2025-12-31' } }
@@ -174,7 +174,7 @@ test('a reason of blanks is none, and a day that ends what is shown lies ahead',
   expect((await recorder.refusal(contract.openCase, { params, body })).fields[0]?.path).toBe('body.answers.until')
 })
 
-test('what waits at a branch that ends goes to its superior', async () => {
+test('the pending cases of a dissolved branch move to its superior', async () => {
   const above = deskOf(await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '周丽萍' }), testApp.node('甲镇党委').id)
   expect(await above.waiting()).toEqual([])
   await testApp.inside(async (ctx) => {

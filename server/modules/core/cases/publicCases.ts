@@ -1,4 +1,7 @@
-/** Cases that stand in a state that shows them, and what may be chosen in an answer: entries of registers, and such cases. */
+/**
+ * Reads published cases (those in a state marked `shown`). Also lists and validates the options of choice fields, such as register entries
+ * and published cases.
+ */
 import { agenciesAbove, agencyId, findPlaces, placeName, searchAgencies } from '#modules/directory/agencies'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { holds, isAgency } from '#contract/roles'
@@ -41,11 +44,11 @@ interface Row {
   organisationName: string
   on: string
   until: string | null
-  /** Of a notice from the intranet, which stands among the cases. */
+  /** Set only for notices released from the intranet, which are listed together with the cases. */
   title: string | null
 }
 
-/** SQL: is the case `k` shown to whoever asks? What was asked about something goes when that is taken back. */
+/** SQL: true if case `k` is published to the caller. A case about another case is hidden when that one is retracted. */
 export const isShown = sql`starts_with(coalesce(current_setting('app.scope', true), ''), k.shown_below)
   and not exists (select from cases.case a where a.id = k.about_id and a.shown_below is null)`
 const columns = sql`k.id, k.county, k.procedure, k.version, k.state, k.received_by as "organisationId", ${placeName(sql`k.received_by`)} as "organisationName", k.shown_on as "on", k.due_on as until, null as title`
@@ -53,10 +56,10 @@ const columns = sql`k.id, k.county, k.procedure, k.version, k.state, k.received_
 const notice = { code: 'released-notice', words: { zh: '公示', en: 'Public notice' }, state: { zh: '', en: '' } }
 const noticeColumns = sql`n.id, n.county, ${notice.code}::text as procedure, 1 as version, '' as state, n.organisation_id, ${placeName(sql`n.organisation_id`)} as "organisationName", n.from_on as "on", n.until_on as until, n.title`
 
-/** The county itself, its prefecture and the province. */
+/** Returns the codes of the county, its prefecture and the province. */
 export const countiesAbove = (county: string): string[] => [county, `${county.slice(0, 4)}00`, `${county.slice(0, 2)}0000`]
 
-/** What strangers may read: of people their names, no numbers of theirs, and nothing that offices keep to themselves. */
+/** Filters answers for public readers. Keeps people's names, and removes their personal numbers and all internal forms. */
 function told(defined: Procedure<CompiledCondition>, answers: Answers): Answers {
   const open = Object.entries(defined.forms).flatMap(([name, form]) => (defined.inner?.includes(name) === true ? [] : Object.entries(form)))
   const types = new Map(open.map(([key, { type }]) => [key, type]))
@@ -88,12 +91,15 @@ function present({ state, title, ...row }: Row, answers: Answers): Shown {
   }
 }
 
-/** What is said about something else stands beside it, and not among the news. */
+/** Procedures in the main public list. Cases about another published case are listed with that case instead. */
 const onTheirOwn = procedures.flatMap(({ code, forms, opens }) =>
   Object.values(forms[opens.form] ?? {}).some(({ among }) => among !== undefined && 'shown' in among) ? [] : [code],
 )
 
-/** SQL: is the case `k` for everybody, and of this place or one above it? Whoever is signed in on a public screen adds nothing to it. */
+/**
+ * SQL: true if case `k` is fully public and comes from this area or one above it. The result does not depend on the user signed in on a
+ * public screen.
+ */
 const isPostedAt = (area: string) => sql`k.shown_below = '' and k.county = any(${countiesAbove(area.slice(0, 6))}::text[]) and not exists (
   select from (select area_code from organisations.organisation where id = k.received_by union all select area_code from agencies.agency where id = k.received_by) p
   where p.area_code not like '%000000' and p.area_code not in (${area}, ${`${area.slice(0, 9)}000`}))`
@@ -120,11 +126,11 @@ const rowsShown = (
     order by "on" desc, id desc limit ${limit + 1}`)
 }
 
-/** Ids of the newest that somebody can read. */
+/** Returns the ids of the newest cases published to the caller. */
 export const shownTo = async (ctx: Context, query: { limit: number; county?: string }): Promise<string[]> =>
   (await rowsShown(ctx, query)).slice(0, query.limit).map(({ id }) => id)
 
-/** The newest first. */
+/** Lists the cases and notices published to the caller, newest first. */
 export async function listShown(
   ctx: Context,
   services: Keys,
@@ -140,7 +146,7 @@ export async function listShown(
   return { items: items.map((row) => present(row, said.get(row.id) ?? {})), next }
 }
 
-/** What may be asked or done about a case of this kind. */
+/** Lists the procedures that can be opened about a published case of this procedure. */
 const leadsFrom = ({ caller: { post } }: Context, code: string): ReturnsOf<typeof contract.getShown>['leads'] =>
   procedures.flatMap((defined) => {
     const { forms, opens, sides, invites: words = defined.words, area = 'services' } = defined
@@ -151,7 +157,7 @@ const leadsFrom = ({ caller: { post } }: Context, code: string): ReturnsOf<typeo
     return [{ procedure: defined.code, words, area, field, own: by.some((side) => !isOffice(side)), begins }]
   })
 
-/** @throws DomainError NOT_FOUND for what is not shown to whoever asks */
+/** @throws DomainError NOT_FOUND if the case is not published to the caller */
 export async function getShown(ctx: Context, services: Keys, id: string): Promise<ReturnsOf<typeof contract.getShown>> {
   const { text, ...row } = await ctx.get(sql<Row & { text: string | null }>`
     select ${columns}, null as text from cases.case k where k.id = ${id} and ${isShown}
@@ -175,12 +181,12 @@ const answersTo = (form: Form<CompiledCondition>, answers: Answers): Answers =>
 const fieldIn = (code: string, key: string): Field<CompiledCondition> | undefined =>
   Object.values(findProcedure(code)?.forms ?? {}).flatMap((form) => form[key] ?? [])[0]
 
-/** Only entries in which whoever asks stands under this question, such as their own shifts. */
+/** Builds a filter for register entries that name the caller in the given field, such as their own shifts. */
 const namingIn = (ctx: Context, { naming: key }: { naming?: string }) => (key === undefined ? undefined : { key, name: ctx.account.name })
 
 type Choice = ReturnsOf<typeof contract.listChoices>['items'][number]
 
-/** Places that the caller's post has to do with: its own, those below it, and those above. */
+/** Lists the node of the caller's post, its descendants and its ancestors. */
 async function listNear(ctx: Context, q = ''): Promise<Choice[]> {
   const { post } = ctx.caller
   if (post === null) return []
@@ -191,7 +197,7 @@ async function listNear(ctx: Context, q = ''): Promise<Choice[]> {
     : searchOrganisations(ctx, scope, { q, limit: 50 }).then(({ items }) => items)
   const above = (await agenciesAbove(ctx, path)) ?? ancestorsOf(path, await superiorsOf(ctx, [path])).toReversed()
   const found = [...(await below), ...above.filter(({ name }) => name.includes(q)).map((place) => ({ ...place, trail: '' }))]
-  // A search tells long names; what is chosen is kept under the everyday one.
+  // Search returns full names, but a choice stores the short name.
   const places = new Map(
     (
       await findPlaces(
@@ -203,7 +209,7 @@ async function listNear(ctx: Context, q = ''): Promise<Choice[]> {
   return found.map(({ id, name, trail }) => ({ entryId: id, name: places.get(id) ?? name, organisationId: id, organisationName: trail }))
 }
 
-/** The same place, if it is one of them. */
+/** Finds an active node by id, if it is the caller's node, a descendant or an ancestor. */
 async function findNear(ctx: Context, id: string): Promise<Pick<Choice, 'name' | 'organisationId'> | undefined> {
   const own = ctx.caller.post?.node.path
   const [place] = await findPlaces(ctx, [id])
@@ -211,17 +217,20 @@ async function findNear(ctx: Context, id: string): Promise<Pick<Choice, 'name' |
   return isNear && !place.ended ? { name: place.name, organisationId: id } : undefined
 }
 
-/** What was chosen in the answers to these questions, each once. */
+/** Returns the distinct items selected in the given fields. */
 function answeredTo(keys: readonly string[], answers: Answers): Choice[] {
   const chosen = keys.map((key) => answers[key]).filter(isChosen)
   return [...new Map(chosen.map((one) => [one.entryId, { ...one, organisationName: '' }])).values()]
 }
 
-/** The organisation whose case it is, else that of the caller's post. */
+/** Returns the organisation that owns the case, or else the node of the caller's post. */
 const askedFrom = async (ctx: Context, organisationId: string | null) =>
   organisationId === null ? ctx.caller.post?.node : (await findPlaces(ctx, [organisationId]))[0]
 
-/** The station of the place for which the caller last applied, unless they work at an agency. A booking only knows its county. */
+/**
+ * Finds the station of the area in the caller's latest application, unless the caller works at an agency. Bookings record only a county, so
+ * they rank last.
+ */
 async function homeOf(ctx: Context) {
   if (ctx.caller.post !== null && isAgency(ctx.caller.post.node)) return undefined
   const last = await ctx.find(sql<{ areaCode: string }>`
@@ -230,7 +239,10 @@ async function homeOf(ctx: Context) {
   return last && (await findPlaces(ctx, [agencyId(last.areaCode)]))[0]
 }
 
-/** @throws DomainError NOT_FOUND where nothing is chosen */
+/**
+ * Lists the options of a choice field.
+ * @throws DomainError NOT_FOUND if the field is not a choice field
+ */
 export async function listChoices(
   ctx: Context,
   services: Keys,
@@ -244,7 +256,7 @@ export async function listChoices(
     const { id, path } = ctx.caller.post?.node ?? {}
     const home = among.register === 'stations' ? await homeOf(ctx) : undefined
     const around = home === undefined ? counties : countiesAbove(home.county)
-    // Of somebody who could be anywhere, no station is nearer than another: they type.
+    // The caller's location is unknown, so they must search for a station by name.
     if (among.register === 'stations' && (around ?? q) === undefined) return { items: [] }
     const naming = namingIn(ctx, among)
     if (naming !== undefined && id === undefined) return { items: [] }
@@ -276,7 +288,7 @@ export async function listChoices(
   return { items: found.filter(({ name, organisationName }) => `${name} ${organisationName}`.includes(q ?? '')) }
 }
 
-/** What has this id, if it may be chosen. */
+/** Finds the option with this id, if the caller may select it. */
 async function findChoice(
   ctx: Context,
   services: Keys,
@@ -296,7 +308,10 @@ async function findChoice(
   return shown?.procedure === among.shown ? shown : undefined
 }
 
-/** A day that is said to be that of a shift is one on which it is held. @throws DomainError INVALID */
+/**
+ * Checks that the date entered for a shift is a day on which that shift runs.
+ * @throws DomainError INVALID
+ */
 function refuseOtherDay(form: Form<CompiledCondition>, answers: Answers, shift: string, until: string): void {
   const key = Object.keys(form).find((one) => form[one]?.dayOf === shift)
   if (key === undefined || answers[key] === until || answers[key] === addDays(until, -1)) return
@@ -310,10 +325,10 @@ function refuseOtherDay(form: Form<CompiledCondition>, answers: Answers, shift: 
 }
 
 /**
- * What is chosen is there and open to whoever chooses it, and files are their own.
- * @param before what was answered earlier: files that stand there already may stay
- * @param organisationId whose case it is, where it belongs to an organisation
- * @throws DomainError INVALID at the question
+ * Checks that each selected item exists and is available to the caller, and that newly attached files are the caller's own.
+ * @param before the earlier answers; files already attached there may stay
+ * @param organisationId the organisation that owns the case, if any
+ * @throws DomainError INVALID naming the field
  */
 export async function refuseUnlisted(
   ctx: Context,

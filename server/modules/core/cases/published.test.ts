@@ -1,4 +1,4 @@
-/** Given a village with two people who may write, and a county that makes films: three others read each piece before anybody sees it, and it goes off by itself. */
+/** Tests articles and films: three people other than the author review each one before publication, and it expires automatically. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import * as contract from '#contract/core/cases'
@@ -32,7 +32,7 @@ type Answers = Record<string, unknown>
 const today = dayOf(new Date())
 const pass = { verdict: 'PASS' }
 
-/** A case of this kind, and its steps: each is found on 今天 by whoever takes it. */
+/** Creates a test driver for one case. Before each step it checks that the user has the task on 今天. */
 function story(procedure: string, at: string) {
   const caseId = randomUUID()
   let seen = 0
@@ -42,14 +42,14 @@ function story(procedure: string, at: string) {
   })
   return {
     caseId,
-    /** Its latest paper, such as what hangs on the board. */
+    /** Returns the text of the case's latest PDF, such as the poster. */
     paper: (who: Person) => paperOf(testApp, who, caseId, testApp.node(at).id),
     async open(who: Person, answers: Answers) {
       const params = { organisationId: testApp.node(at).id, caseId }
       await who.call(contract.openCase, { params, body: { procedure, version: 1, answers } })
       seen = 1
     },
-    /** @param waits what stands on 今天; null: nobody waits for it */
+    /** @param waits the expected task title on 今天, or null if the step has no task */
     async take(who: Person, waits: string | null, step: string, answers?: Answers, where = at) {
       const { items } = await who.call(listMyTasks)
       if (waits !== null) expect(items.map(({ title }) => title.zh)).toContain(waits)
@@ -75,7 +75,7 @@ const article = {
   reach: 'EVERYBODY',
 }
 
-test('an article of a village with two people is read by the secretary, the township and the county, then by everybody', async () => {
+test('an article from a village with two officers is reviewed by the secretary, the township and the county, then published', async () => {
   const { recorder, secretary } = people
   const told = story('article', village)
   await told.open(recorder, article)
@@ -104,7 +104,7 @@ test('an article of a village with two people is read by the secretary, the town
   expect(await titles(testApp.stranger, 'article')).toEqual([])
 })
 
-test('what is for members is read by those here and below, and ends on its day', async () => {
+test('an article for members is visible only in the publishing organisation and below', async () => {
   const told = story('article', county)
   await told.open(people.editor, { ...article, title: '下月集中学习安排', reach: 'BELOW', until: addDays(today, 2) })
   await told.take(people.county, '资讯：待初审', 'first', pass)
@@ -119,7 +119,7 @@ const topic = { kind: 'COURSE', languages: ['zh', 'hni'], about: '给种植户�
 const cut = { minutes: 18, where: 'JP-2026-031', reach: 'EVERYBODY' }
 const rights = { owner: '县农业技术推广站', licence: '授字2026-12号', ends, agreed: true }
 
-/** A film that three people have read; its rights are still to be checked. */
+/** Creates a film that has passed all three reviews and awaits the licence check. */
 async function read(title: string) {
   const { county: maker, editor, director, province } = people
   const told = story('film', county)
@@ -133,7 +133,7 @@ async function read(title: string) {
   return told
 }
 
-test('a film goes from its topic to the stations, and off by itself when its licence ends', async () => {
+test('a film goes from proposal to release, and is unpublished automatically when its licence ends', async () => {
   const { county: maker, editor, director } = people
   const told = await read('草果怎么种')
   expect(await told.refusal(maker, 'release', rights), 'its author').toBe('SAME_PERSON')

@@ -1,4 +1,7 @@
-/** What is chosen where a member goes elsewhere (`among: { found }`): a committee anywhere in the province, and a branch of that committee. */
+/**
+ * Choice providers (`among: { found }`) for the destination of a member transfer: any committee in the province, and a branch of that
+ * committee.
+ */
 import { isAgency } from '#contract/roles'
 import { findNode, searchOrganisations, superiorsOf, ancestorsOf } from '#modules/directory/organisations'
 import { type Context, type Node, Scope, sql } from '#platform'
@@ -8,10 +11,10 @@ import type { Finder } from './choiceProviders.ts'
 const committeeKinds: readonly string[] = ['GRASSROOTS_COMMITTEE', 'WORK_COMMITTEE', 'LOCAL_COMMITTEE']
 const mostFound = 100
 
-/** May it write and accept letters of introduction? Source: TRF-COMMITTEE. */
+/** Checks whether an organisation may issue and accept letters of introduction. Source: TRF-COMMITTEE. */
 export const transfersMembers = ({ kind }: { kind: string }): boolean => committeeKinds.includes(kind)
 
-/** The nearest committee at or above an organisation. */
+/** Finds the nearest committee at or above an organisation. */
 export async function committeeOf(ctx: Context, node: Node): Promise<Node | undefined> {
   if (transfersMembers(node)) return node
   const above = ancestorsOf(node.path, await superiorsOf(ctx, [node.path])).findLast(transfersMembers)
@@ -27,7 +30,10 @@ interface Listed {
 
 const listed = sql`select id, short_name as name, kind, path from organisations.organisation o where dissolved_on is null`
 
-/** Those of one's own county; by a name all, and the committee of whichever branch is called so: people know where they go, not who is above it. */
+/**
+ * Lists the committees of the caller's county. A search by name covers the province and also returns the committees of matching branches,
+ * because members often know only their new branch.
+ */
 export const committees: Finder = async (ctx, { from, q = '', id }) => {
   if (from === undefined || isAgency(from)) return []
   const province = new Scope(from.path.slice(0, from.path.indexOf('/') + 1))
@@ -60,7 +66,10 @@ export const committees: Finder = async (ctx, { from, q = '', id }) => {
   return found.filter((one, n) => found.findIndex(({ entryId }) => entryId === one.entryId) === n)
 }
 
-/** Branches that hold members for good, of the committee that was answered or else of that whose case it is; where the member is a guest stands first. */
+/**
+ * Lists the permanent branches of the selected committee, or else of the case's organisation. A branch where the member is already a guest
+ * comes first.
+ */
 export const branches: Finder = async (ctx, { from, answers = {}, q = '', id }) => {
   const chosen = answers['committee']
   const committee = isChosen(chosen) ? await findNode(ctx, chosen.entryId) : from

@@ -1,8 +1,6 @@
 /**
- * Given a branch of ten, its secretary and its recorder: an item of 整改清单 from the list to the verdict, as a case of the branch, and what was kept
- * in a table of their own before.
- *
- * Seen to fail: with the owner let verify, with a definition without `readers`, with reminders by night.
+ * Tests an item of a branch's rectification list (整改清单) from creation to verification, and the migration of items from their legacy
+ * table.
  */
 import { randomUUID } from 'node:crypto'
 import { readFileSync } from 'node:fs'
@@ -36,7 +34,7 @@ beforeAll(async () => {
   secretary = await testApp.signIn('BRANCH_SECRETARY', branch, { name: '李阿普', memberId: one(0).memberId })
   recorder = await testApp.signIn('RECORDER', branch, { name: '白云芬', memberId: one(1).memberId })
   superior = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '罗书记' })
-  // Whoever wrote the roster holds a post there too.
+  // Adding the members created another secretary post at the branch. End it.
   await testApp.inside((ctx) =>
     ctx.query(
       sql`update platform.post set until_day = platform.today() - 1 where role = 'BRANCH_SECRETARY' and account_id <> ${secretary.accountId}`,
@@ -74,8 +72,8 @@ const asked = async (by: Person) => {
   return (await by.call(listNotifications)).items.filter(({ kind }) => kind === 'cases.toHandle').length
 }
 
-describe('what is put right', () => {
-  test('is done by its owner and verified by another person; what is sent back is open again', async () => {
+describe('a rectification item', () => {
+  test('is finished by its owner, verified by another person, and reopened when sent back', async () => {
     const params = { organisationId: organisationId(), caseId: randomUUID() }
     const { id } = await recorder.call(contract.openCase, { params, body: item(0) })
     expect(await recorder.call(contract.openCase, { params, body: item(0) })).toMatchObject({
@@ -104,7 +102,7 @@ describe('what is put right', () => {
 
     await recorder.call(contract.takeStep, step(id, 'finish', { done: '都通知到了' }))
     expect(await recorder.refusal(contract.takeStep, step(id, 'verify', { verdict: '属实' }))).toMatchObject({ code: 'SAME_PERSON' })
-    // Nobody is left at the branch, so its superior has it.
+    // No officer of the branch may verify it any more, so it goes to the superior.
     expect(await asked(superior)).toBe(1)
     const note = step(id, 'follow', { note: '问过四户' })
     await recorder.call(contract.takeStep, note)
@@ -114,7 +112,7 @@ describe('what is put right', () => {
     expect(await superior.call(contract.takeStep, done)).toMatchObject({ end: 'done', stateWords: { zh: '已核实' } })
   })
 
-  test('is not changed back by a form that was opened before somebody else changed it', async () => {
+  test('rejects a change from a stale form', async () => {
     const id = await write(3)
     const change = (problem: string, seen: number) => {
       const { params, body } = step(id, 'change', item(3, { problem }).answers)
@@ -125,7 +123,7 @@ describe('what is put right', () => {
     expect((await recorder.call(contract.takeStep, change('排班表贴错了', 2))).entries).toHaveLength(3)
   })
 
-  test('is listed by year, for everybody of the branch and nobody else', async () => {
+  test('is listed by year for all members of the branch, and hidden from other branches', async () => {
     const id = await write(2, { year: '2021', problem: '学习少' })
     expect(await list(member(9), { view: 'all', filed: '2021' })).toMatchObject([{ id, said: { problem: '学习少', owner: one(2) } }])
     const other = await testApp.signIn('BRANCH_SECRETARY', '乙村党支部')
@@ -137,7 +135,7 @@ describe('what is put right', () => {
     expect(await member(9).refusal(contract.takeStep, step(id, 'finish', { done: '好' }))).toMatchObject({ status: 403 })
   })
 
-  test('a member of the superior does not find it from there', async () => {
+  test('is hidden from ordinary members of the superior organisation', async () => {
     await write(6)
     const above = await testApp.signIn('MEMBER', '甲镇党委')
     const params = { organisationId: testApp.node('甲镇党委').id }
@@ -146,14 +144,14 @@ describe('what is put right', () => {
     expect((await superior.call(contract.listCases, { params, query: { q: one(6).name } })).items).toHaveLength(1)
   })
 
-  test('whoever passed on their own item still does not verify it', async () => {
+  test('cannot be verified by its previous owner', async () => {
     const id = await write(0)
     await secretary.call(contract.takeStep, step(id, 'change', item(5).answers))
     await member(5).call(contract.moveMyCase, own(id, 'finish', { done: '好' }))
     expect(await secretary.refusal(contract.takeStep, step(id, 'verify', { verdict: '属实' }))).toMatchObject({ code: 'SAME_PERSON' })
   })
 
-  test('nobody lends themselves the room with a second account', async () => {
+  test('a secretary cannot approve a room loan requested from their second account', async () => {
     const caseId = randomUUID()
     const body = { procedure: 'room-loan', version: 1, answers: { purpose: '写春联', usedOn: today } }
     await member(0).call(contract.openMyCase, { params: { caseId }, body })
@@ -161,7 +159,7 @@ describe('what is put right', () => {
     await recorder.call(contract.takeStep, step(caseId, 'lend', {}))
   })
 
-  test('passes to another owner while it is open, with its day', async () => {
+  test('can get a new owner and due date only while it is open', async () => {
     const id = await write(3)
     const { answers } = item(4, { dueOn: addDays(today, 9) })
     const { waitsFor } = await recorder.call(contract.takeStep, step(id, 'change', answers))
@@ -171,7 +169,7 @@ describe('what is put right', () => {
     expect(await recorder.refusal(contract.takeStep, step(id, 'change', answers))).toMatchObject({ code: 'WRONG_STATE' })
   })
 
-  test('reminds its owner before it is due, once at each distance and never by night', async () => {
+  test('reminds its owner once per reminder date, and never at night', async () => {
     await write(8)
     await testApp.catchUp()
     expect((await member(8).call(listNotifications)).items.map(({ kind }) => kind)).toEqual(['cases.moved'])
@@ -188,7 +186,7 @@ describe('what is put right', () => {
     expect(await told()).toBe(2)
   })
 
-  test('comes to the branch when its day has passed, and stays there', async () => {
+  test('is escalated to the branch when overdue, and no further', async () => {
     const id = await write(6, { dueOn: today })
     await testApp.inside((ctx) => ctx.query(sql`update cases.entry set on_day = on_day - 30 where case_id = ${id}`))
     const keepTime = async () => {
@@ -204,7 +202,7 @@ describe('what is put right', () => {
     ).not.toContain(id)
   })
 
-  test('of before moves here with every note and day, and so do promises', async () => {
+  test('is migrated from the legacy table with all notes and dates, as are pledges', async () => {
     const { county, path, id: organisation } = testApp.node(branch)
     const [open, verified, promise] = [randomUUID(), randomUUID(), randomUUID()]
     const migration = (name: string) => readFileSync(new URL(`../../party-life/reviews/migrations/${name}`, import.meta.url), 'utf8')
@@ -237,7 +235,7 @@ describe('what is put right', () => {
     )
     await owner.end()
     expect(rows).toHaveLength(3)
-    // A job that was done and not written off is done again.
+    // Run each job twice, as happens when a finished job is not acknowledged.
     for (const { payload } of [...rows, ...rows])
       for (const job of testApp.app.jobs) if (job.name === 'cases.openPast') await runJobBatch(testApp.app.jobsPool, job, payload)
     expect((await list(recorder, { view: 'all', filed: '2022' })).map(({ id }) => id).toSorted()).toEqual([open, verified].toSorted())

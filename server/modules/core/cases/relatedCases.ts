@@ -1,4 +1,7 @@
-/** What another case means for those about it, such as a class for those who enrol: how many have a place, and what follows when it changes or is over. */
+/**
+ * Handles cases that refer to another case, such as enrolments in a class: capacity limits, and automatic steps when the other case changes
+ * or ends.
+ */
 import { addJob, type Context, DomainError, type Event, hashOf, idOf, type Job, type Projection, type Services, sql } from '#platform'
 import { list, membersIn, partsOf } from '#procedures'
 import { procedures } from '#procedures/definitions'
@@ -8,8 +11,9 @@ import { chosenBy, readCaseDetail, type CaseDetail } from './caseDetail.ts'
 type Keys = Pick<Services, 'secrets'>
 
 /**
- * Places are given one after another, so that two people never get the last one, and nobody two. Whoever can be given one at any time stands on the waiting
- * list, and comes before whoever has just asked. @throws DomainError WRONG_STATE
+ * Checks that the related case has a free place. Locks that case, so the last place is given only once and no member gets two. Cases that
+ * can get a place through an `anytime` step form the waiting list, and have priority over new requests.
+ * @throws DomainError WRONG_STATE
  */
 export async function refuseFull(ctx: Context, services: Keys, whole: CaseDetail, step: string): Promise<void> {
   const { steps, states } = whole.defined
@@ -45,7 +49,7 @@ export async function refuseFull(ctx: Context, services: Keys, whole: CaseDetail
   if (sentence !== undefined) throw new DomainError('WRONG_STATE', { sentence })
 }
 
-/** Steps that follow from steps of another kind of case. */
+/** Steps that are triggered by a step of another procedure (`follows` in the definition). */
 const followers = procedures.flatMap(({ code, forms, steps }) =>
   Object.entries(steps).flatMap(([step, { follows }]) => {
     if (follows === undefined) return []
@@ -55,14 +59,14 @@ const followers = procedures.flatMap(({ code, forms, steps }) =>
   }),
 )
 
-/** One job for each case about it: a class may have hundreds, and whoever calls it off does not wait for them. */
+/** Queues one job per dependent case. A class may have hundreds of enrolments, and cancelling it should not wait for them. */
 export const tellFollowers: Projection = {
   name: 'cases.follow',
   listens: ['cases.case.moved'],
   async apply(ctx, events) {
     for (const event of events) await followFrom(ctx, event)
   },
-  // What has followed stays.
+  // Steps already taken are not undone.
   async reset() {},
   refills: true,
 }
@@ -78,6 +82,7 @@ async function followFrom(ctx: Context, { id: eventId, subjectId, data }: Event)
       await addJob(ctx, 'cases.follow', { county, id, step, entryId: idOf(hashOf([eventId, id, step])) })
 }
 
+/** Job that takes the triggered step in one dependent case. It is idempotent. */
 export const follow = (services: Services): Job => ({
   name: 'cases.follow',
   async work(ctx, payload) {

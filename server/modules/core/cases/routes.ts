@@ -46,7 +46,7 @@ import { latest, readCaseDetail, type CaseDetail } from './caseDetail.ts'
 type Case = ReturnsOf<typeof contract.getMyCase>
 type Opening = BodyOf<typeof contract.openMyCase>
 
-/** Service items are found in their catalogue. */
+/** Lists the procedures offered in a zone. Service items are left out, because they have their own catalogue. */
 const offeredIn = (zone: Services['zone']) =>
   proceduresIn(zone)
     .filter(({ code, sealed }) => sealed !== true && findProcedure(code) !== undefined)
@@ -58,8 +58,8 @@ const offeredIn = (zone: Services['zone']) =>
 export function routes(services: Services): RouteHandler[] {
   let offered: ReturnType<typeof offeredIn> | undefined
   /**
-   * In the walls of the caller's own person, whose record is made when they ask for something for the first time: at a party organisation as a member, else in the
-   * post in which they have read what they ask about.
+   * Runs `work` with row-level access to the caller's person record, which is created on their first application. Uses the member post for
+   * a party organisation's procedure. Otherwise keeps the current post, in which the caller saw the item that the case is about.
    */
   const asPerson = async <T>(ctx: Context, opening: Opening, work: (own: Context, personId: string) => Promise<T>): Promise<T> => {
     const { id } = await ownPerson(ctx, services)
@@ -67,18 +67,21 @@ export function routes(services: Services): RouteHandler[] {
     return ctx.as({ ...caller, account: { ...ctx.account, personId: id } }, (own) => work(own, id))
   }
 
-  /** One's own case: asked for, or to be done by oneself. */
+  /** Loads a case in which the caller is the applicant or is named. */
   const readOwn = (ctx: Context, caseId: string, lock = false) =>
     readCaseDetail(ctx, services, sql`k.id = ${caseId} and ${isOwn(ctx)}`, lock)
 
-  /** What is sent again does nothing, but is answered with the case as it is now. @throws DomainError NOT_FOUND */
+  /**
+   * Runs the read hooks for a replayed request, which changes nothing but still returns the current case.
+   * @throws DomainError NOT_FOUND
+   */
   async function shownAgain(ctx: Context, whole: CaseDetail): Promise<void> {
     const follows = consequencesOf(ctx, whole.procedure)
     if (await follows?.isApart?.(ctx, whole)) throw new DomainError('NOT_FOUND')
     await follows?.seen?.(ctx, services, whole)
   }
 
-  /** An organisation writes down something of its own, an agency also something that concerns its place. */
+  /** Opens a case in the office's own name. An agency can also open one that concerns its area. */
   async function openAt(ctx: Context, node: Node, id: string, sent: BodyOf<typeof contract.openCase>): Promise<Case> {
     const { defined } = formOf(sent)
     const organisation = isOfOrganisation(defined) ? node : null
@@ -94,7 +97,10 @@ export function routes(services: Services): RouteHandler[] {
     return present(ctx, whole, asOffice(ctx, whole, node, []))
   }
 
-  /** A file that stands in answers the reader sees. @throws DomainError NOT_FOUND */
+  /**
+   * Sends a file, if it is attached to answers that the reader can see.
+   * @throws DomainError NOT_FOUND
+   */
   async function give(ctx: Context, answer: Call<Operation>['answer'], answers: readonly Answers[], fileId: string): Promise<void> {
     const file = answers.flatMap(filesIn).find((one) => one.fileId === fileId)
     if (file === undefined) throw new DomainError('NOT_FOUND')
@@ -177,13 +183,13 @@ export function routes(services: Services): RouteHandler[] {
     ),
     handle(counter.putLease, (ctx, { node, params, body }) => putLease(ctx, node, params.leaseId, body.count)),
     handle(contract.openCase, async (ctx, { node, params, body }) => {
-      // Nobody is written down for a form that is refused.
+      // Validate first, so that no person record is created for an invalid form.
       const { defined, form } = formOf(body)
       const { opens, sides } = defined
       if (isOfOrganisation(defined) || list(opens.by).some((name) => isOffice(sides[name]))) return openAt(ctx, node, params.caseId, body)
       if (!isAgency(node) || defined.voluntary === true) throw new DomainError('NOT_ALLOWED')
       const [person] = peopleIn(given(form, body.answers))
-      // Where the form asks for nobody's identity, as for a visit, the receipt alone says whose it is.
+      // If the form asks for no identity, as for a visit, only the receipt identifies the applicant.
       const applicantId = person === undefined ? null : await personAtCounter(ctx, services, person[1])
       const about = { id: params.caseId, side: list(defined.opens.by)[0] ?? '', applicantId, opening: body }
       const whole = await receive(ctx, services, node, about)
@@ -220,7 +226,7 @@ export function routes(services: Services): RouteHandler[] {
     }),
     handle(contract.takeSteps, async (ctx, { node, params, body }) => {
       const items: { caseId: string; done: boolean; why: LocalizedText | null }[] = []
-      // Held in one order, so that two who take many at once do not wait for each other.
+      // Lock in a fixed order to avoid deadlocks between bulk requests.
       await ctx.query(
         sql`select id from cases.case where id = any(${body.cases.map(({ caseId }) => caseId)}::uuid[]) order by id for update`,
       )
@@ -251,7 +257,10 @@ export function routes(services: Services): RouteHandler[] {
   ]
 }
 
-/** What somebody opens for themselves, and on which side: where members are named, it is they. @throws DomainError NOT_ALLOWED */
+/**
+ * Finds the side on which the caller opens their own case. If that side is a named member, fills in the caller.
+ * @throws DomainError NOT_ALLOWED
+ */
 async function asSelf(ctx: Context, opening: BodyOf<typeof contract.openMyCase>) {
   const { opens, sides } = definedIn(opening)
   const side = list(opens.by).find((name) => !isOffice(sides[name]))
@@ -267,7 +276,10 @@ async function asSelf(ctx: Context, opening: BodyOf<typeof contract.openMyCase>)
 const forMembers = () =>
   validationError('INVALID', 'body.procedure', '这件事由党员向所在党支部申请。', 'Members ask their own branch for this.')
 
-/** The branch of a member who asks for something there. @throws DomainError INVALID for somebody who is in none */
+/**
+ * Returns the caller's home branch.
+ * @throws DomainError INVALID if the caller has none
+ */
 async function ownBranch(ctx: Context): Promise<Node> {
   const self = await findSelf(ctx)
   const [branch] = self === undefined ? [] : await findPlaces(ctx, [self.organisationId])
@@ -275,10 +287,10 @@ async function ownBranch(ctx: Context): Promise<Node> {
   throw forMembers()
 }
 
-/** The same bulk act sent again takes no step twice. */
+/** Derives a stable entry id, so that replaying a bulk request takes no step twice. */
 const entryOf = (batchId: string, caseId: string): string => idOf(hashOf([batchId, caseId]))
 
-/** The case with this number, if the secret is its own. */
+/** Builds a lookup that returns the id of the case with this number, if the secret matches. */
 const findBySecret =
   (services: Services, acts = false) =>
   async (ctx: Context, { params }: { params: { number: string } }, secret: string): Promise<string | undefined> => {

@@ -1,31 +1,38 @@
 /**
- * Ways to one page among millions of cases. PostgreSQL takes county and id for independent, so it expects a hundredth of the rows from every join of turns and
- * cases, and reads all to sort them; nor can it tell 李 from 李阿香. So the ways are laid down here, and `offset 0` keeps it to them (ADR 0028).
+ * Query fragments for fetching one page from millions of cases. PostgreSQL treats county and id as independent, so it underestimates every
+ * join of turns and cases a hundredfold, and then reads and sorts all rows. It also cannot tell a common prefix (李) from a rare one
+ * (李阿香). These fragments therefore fix the query plan, using `offset 0` as an optimisation fence (ADR 0028).
  */
 import { placesWithin } from '#modules/directory/agencies'
 import { prefixOf } from '#modules/directory/areas'
 import { isAgency } from '#contract/roles'
 import { type Context, type Node, type RawBuilder, Scope, sql } from '#platform'
 
-/** SQL: joins the case `k` to each turn `t`, one after another in the order of the turns. @param which a condition on `k` */
+/**
+ * SQL: joins case `k` to each turn `t` with a nested loop, keeping the order of the turns.
+ * @param which a condition on `k`
+ */
 export const withCase = (which: RawBuilder<unknown> = sql`true`) =>
   sql`cross join lateral (select * from cases.case k where k.county = t.county and k.id = t.case_id and ${which} offset 0) k`
 
-/** SQL: has the case `k` a turn `t` of which this holds? Asked of each case that was found otherwise, among its own turns: a range of paths looks like one row, and holds thousands. */
+/**
+ * SQL: true if case `k` has a turn `t` that matches the condition. Reads only that case's turns, because the planner estimates one row for
+ * a path range that contains thousands.
+ */
 export const hadHand = (which: RawBuilder<unknown>) =>
   sql`exists (select from (select * from cases.turn t where t.county = k.county and t.case_id = k.id offset 0) t where ${which} offset 0)`
 
-/** SQL: had this office, or one below it, a hand in the case `k`? */
+/** SQL: true if this office or a lower one took part in case `k`. */
 export const hadHandWithin = ({ path }: Pick<Node, 'path'>) => hadHand(new Scope(path).covers(sql`t.path`))
 
-/** With more cases of a name than this, those of other offices are left out before any is read. */
+/** If a name matches more cases than this, other offices' cases are filtered out before any case is read. */
 const mostRead = 20
 
 /**
- * Cases by the beginning of a name, among those of its county, prefecture or province that this office or one below it had a hand in. Indexes give the newest
- * of that name; they are read until the page is full.
- * @param page `day` and `id`: where it goes on
- * @param newest gives a page, and one more where there is, of the cases `k` of which a condition holds
+ * Finds cases by name prefix, within the office's county, prefecture or province, among those that it or a lower office took part in. Reads
+ * the newest matches from the indexes until the page is full.
+ * @param page `day` and `id` are the cursor
+ * @param newest loads a page, plus one extra row if any, of the cases `k` that match a condition
  */
 export async function findNamed<Row>(
   ctx: Context,
@@ -34,10 +41,10 @@ export async function findNamed<Row>(
   { day = 'infinity', id = node.id, limit }: { day: string | undefined; id: string | undefined; limit: number },
   newest: (which: RawBuilder<unknown>) => Promise<Row[]>,
 ): Promise<Row[]> {
-  // Branches of a prefecture's organs may lie anywhere.
+  // Branches of a prefecture's organs can be in any county.
   const stem = node.county.endsWith('00') && !isAgency(node) ? '' : prefixOf(`${node.county}000000`)
   const [first, last] = [stem.padEnd(6, '0'), stem.padEnd(6, '9')]
-  // Below a government nearly every case of its area is handled.
+  // A government's offices handle nearly every case in its area, so filtering by office would not help.
   const offices =
     node.kind === 'GOVERNMENT'
       ? sql`null`

@@ -1,4 +1,4 @@
-/** A case as its readers see it: the applicant all of it, an office what it needs, with personal numbers masked. */
+/** Serializes a case for a reader. Applicants see their own data in full. Offices see personal numbers masked. */
 import type { z } from 'zod'
 import { findPlaces, isStaffed } from '#modules/directory/agencies'
 import type { Case } from '#contract/core/cases'
@@ -27,13 +27,13 @@ import { casesOfPerson } from './otherCases.ts'
 import { memberOn, type Reader } from './workflow/parties.ts'
 import { definitionOf, type CaseDetail, whoseIn } from './caseDetail.ts'
 
-/** Who is kept out of a case nobody is shown. */
+/** Removes the list of excluded accounts, which no reader may see. */
 export function withoutApart({ defined }: Pick<CaseDetail, 'defined'>, answers: Answers): Answers {
   const { [defined.apart ?? '']: _apart, ...shown } = answers
   return shown
 }
 
-/** Numbers of people are shown by their ends until somebody says why they need them. */
+/** Masks identity, phone and bank account numbers. An officer must state a purpose to see them in full. */
 export function masked({ defined }: Pick<CaseDetail, 'defined'>, answers: Answers): Answers {
   const accounts = new Set(
     Object.values(defined.forms).flatMap((form) => Object.entries(form).flatMap(([key, { type }]) => (type === 'account' ? [key] : []))),
@@ -61,7 +61,7 @@ const provisional: LocalizedText = {
 
 const dated = (day: string | null): LocalizedText => (day === null ? { zh: '', en: '' } : formatDay(day, ''))
 
-/** 自2026年3月10日起15个工作日，到2026年3月31日。 */
+/** Explains a deadline, such as 自2026年3月10日起15个工作日，到2026年3月31日。 */
 function clockInWords({ since, time, within, due, stops, stopped }: Clock, county: string): LocalizedText {
   const span = timeInWords(time)
   const source = sourceOf(within)
@@ -90,7 +90,7 @@ function clockInWords({ since, time, within, due, stops, stopped }: Clock, count
   }
 }
 
-/** What each entry says to this reader: what offices keep to themselves is not for the applicant. */
+/** Returns each entry's answers as this reader may see them. Internal forms are hidden from the applicant. */
 export function toldTo(whole: CaseDetail, reader: Reader): Answers[] {
   const { defined, rows } = whole
   return rows.map(({ step, answers }) => {
@@ -119,6 +119,7 @@ function staffingNotice(
   return { notice: { zh: `本环节由${standIn}代${own}办理。`, en: `${standIn} handles this step on behalf of ${own}.` } }
 }
 
+/** Builds the API view of a case: its timeline, pending sides, deadlines, and the steps that the reader can take. */
 export async function present(ctx: Context, whole: CaseDetail, reader: Reader): Promise<z.output<typeof Case>> {
   const { defined, life, rows, offices, id, county, number } = whole
   const state = defined.states[stateOf(life)]
@@ -135,7 +136,7 @@ export async function present(ctx: Context, whole: CaseDetail, reader: Reader): 
   const others = [...rows, ...turns].flatMap(({ nodeId }) => (nodeId === null || names.has(nodeId) ? [] : [nodeId]))
   for (const place of others.length === 0 ? [] : await findPlaces(ctx, others)) names.set(place.id, place.name)
   const asker = reader.own ? you : defined.sealed === true ? theReporter : theApplicant
-  // People of different units do not know each other by name.
+  // Staff of different units do not know each other, so names are prefixed with the unit.
   const isJoint = defined.agencies === true && whoseIn(defined).length > 0
   const by = ({ side, nodeId, accountId, byName }: CaseDetail['rows'][number]): LocalizedText => {
     const name = names.get(nodeId ?? '')
@@ -173,12 +174,12 @@ export async function present(ctx: Context, whole: CaseDetail, reader: Reader): 
     waitsFor: awaited.map(([side, steps]) => {
       const { stands, since, due, moment } = waitOf(defined, life, side)
       const member = memberOn(whole, side)
-      // It may have gone to whoever stands above.
+      // The turn may have been escalated to a superior.
       const places = turns.flatMap((turn) => (turn.side === side ? (names.get(turn.nodeId) ?? []) : []))
       const known = member?.name ?? (places.length === 0 ? offices.get(side)?.name : places.join('、'))
-      // A branch may act for its members, but it is they who are waited for.
+      // A branch may act for its members, but the task still belongs to the member.
       const isTheirs = member === undefined ? reader.sides.includes(side) : member.memberId === ctx.caller.account?.subjectId
-      // Whoever had a hand in it is not waited for, though others at their desk are.
+      // Separation of duties may bar the caller, while colleagues at the same office can still act.
       const yours = isTheirs && (!isOffice(defined.sides[side]) || steps.some((step) => can(step, side)))
       const isHere = turns.some((turn) => turn.side === side && turn.nodeId === ctx.caller.post?.node.id)
       const called = isHere && isTheirs && !yours ? { zh: `${known}的另一位同事`, en: `another person at ${known}` } : undefined
@@ -235,10 +236,10 @@ export async function present(ctx: Context, whole: CaseDetail, reader: Reader): 
   }
 }
 
-/** 14:05, in Asia/Shanghai. */
+/** Formats a time as `14:05`, in Asia/Shanghai. */
 export const timeOfDay = (moment: Date | string): string => new Date(new Date(moment).getTime() + 8 * 3_600_000).toISOString().slice(11, 16)
 
-/** The cases that one thing in life has begun so far. */
+/** Lists the cases that a life-event bundle (一件事) has started so far. */
 async function partsOf(ctx: Context, { county, id }: CaseDetail): Promise<NonNullable<z.output<typeof Case>['parts']>> {
   const parts = await ctx.query(sql<Pick<CaseDetail, 'id' | 'number' | 'procedure' | 'version'> & { state: string }>`
     select id, number, procedure, version, state from cases.case k
@@ -249,7 +250,10 @@ async function partsOf(ctx: Context, { county, id }: CaseDetail): Promise<NonNul
   })
 }
 
-/** Other open cases of the same people for the same thing; of an item, also those granted within the time that a grant looks back on. */
+/**
+ * Returns the numbers of the same people's other open cases of this procedure. For a service item, includes cases granted within the
+ * look-back period (SVC-EARLIER).
+ */
 async function numbersAlike(ctx: Context, { county, id, procedure, defined: { states } }: CaseDetail): Promise<string[]> {
   const { n: days } = timeOf('SVC-EARLIER.paid', { on: dayOf(ctx.now), at: county })
   const granted = kindOf(procedure) === 'service' ? Object.keys(states).filter((state) => states[state]?.end === 'done') : []

@@ -1,4 +1,6 @@
-/** What strangers tried on cases: handling one's own, reading another's by an old telephone, guessing, erasing and carrying. Each was seen to succeed. */
+/**
+ * Security regression tests for cases: handling one's own case, reused phone numbers, guessed receipt codes, erasure and offline packages.
+ */
 import { randomUUID } from 'node:crypto'
 import { deflateRawSync } from 'node:zlib'
 import { CompactEncrypt, CompactSign, exportJWK, generateKeyPair, importJWK } from 'jose'
@@ -67,18 +69,18 @@ const step = (agency: string, caseId: string, name: string, answers: Record<stri
 const withdraws = (person: Person, caseId: string) =>
   person.call(contract.moveMyCase, { params: { caseId, entryId: randomUUID() }, body: { step: 'withdraw', answers: {}, seen: 1 } })
 
-describe('nobody handles their own case', () => {
-  test('nor issues their own card', async () => {
+describe('an officer who is the subject of a case', () => {
+  test('cannot issue their own card', async () => {
     const { id } = await clerk.call(contract.openMyCase, { params: { caseId: randomUUID() }, body: card('罗窗口', 1990) })
     expect((await clerk.refusal(contract.takeStep, step(townId, id, 'issue'))).code).toBe('SAME_PERSON')
   })
 
-  test('nor accepts it on the way', async () => {
+  test('cannot accept the case', async () => {
     const { id } = await opens(clerk, subsidy('罗窗口'))
     expect((await clerk.refusal(contract.takeStep, step(townId, id, 'accept'))).code).toBe('SAME_PERSON')
   })
 
-  test('nor decides it after claiming another number', async () => {
+  test('cannot decide the case, even after claiming a different identity number', async () => {
     await head.call(contract.openMyCase, { params: { caseId: randomUUID() }, body: card('马局长') })
     const { id } = await opens(await resident('马家人'), subsidy('马局长'))
     await clerk.call(contract.takeStep, step(townId, id, 'accept'))
@@ -87,7 +89,7 @@ describe('nobody handles their own case', () => {
     expect((await head.refusal(contract.takeStep, step(civilId, id, 'refuse', { reason: '不符' }))).code).toBe('SAME_PERSON')
   })
 
-  test('nor erases it', async () => {
+  test('cannot erase the case', async () => {
     const { id } = await opens(chief, subsidy('镇主任'))
     await withdraws(chief, id)
     const refused = await chief.refusal(contract.eraseCase, { params: { organisationId: townId, caseId: id }, purpose: '清除' })
@@ -95,8 +97,8 @@ describe('nobody handles their own case', () => {
   })
 })
 
-// Was: a branch wrote one down, and every member of it read the identity number and the account.
-test('what is asked of a place is no matter of a party organisation', async () => {
+// Otherwise every member of the branch could read the identity number and the bank account.
+test('a party organisation cannot open a public-service case', async () => {
   const branch = testApp.node('甲村党支部').id
   const params = { organisationId: branch, caseId: randomUUID() }
   for (const role of ['RECORDER', 'BRANCH_SECRETARY'] as const) {
@@ -105,7 +107,7 @@ test('what is asked of a place is no matter of a party organisation', async () =
   }
 })
 
-test('erased, a case no longer says who asked, and they are still told who had looked', async () => {
+test('erasure removes the applicant from the case but keeps their access log', async () => {
   const author = await resident('熊问')
   const { id } = await opens(author, subsidy('熊问'))
   const params = { organisationId: townId, caseId: id }
@@ -121,7 +123,7 @@ test('erased, a case no longer says who asked, and they are still told who had l
   expect(left).toEqual([])
 })
 
-test('guesses of a stranger elsewhere do not shut the holder of a receipt out, and are counted whatever they name', async () => {
+test('wrong receipt codes are rate-limited across operations, without locking out the holder at another address', async () => {
   const { number, entries } = await opens(await resident('盘纸'), { ...subsidy('盘纸'), secret })
   const params = { number, entryId: entries[0]?.id ?? '' }
   const wrong = { params, secret: 'AAAAAAAAAA', from: '10.2.2.2' }
@@ -131,7 +133,7 @@ test('guesses of a stranger elsewhere do not shut the holder of a receipt out, a
   expect((await testApp.stranger.refusal(contract.takeFollowedStep, guess)).code).toBe('TOO_MANY_ATTEMPTS')
 })
 
-test('whoever has only the telephone of somebody who asked for their mother does not read the case', async () => {
+test('after applying for a relative, signing in on a new device needs the end of the identity number', async () => {
   const phone = '19777000001'
   const enter = async (more: object) => {
     await testApp.stranger.call(requestCode, { body: { phone } })
@@ -151,7 +153,7 @@ test('whoever has only the telephone of somebody who asked for their mother does
   expect((await enter({ idEnd: body.answers.person.identityNumber.slice(-4) })).status).toBe(200)
 })
 
-test('together nobody accepts what was corrected after they looked', async () => {
+test('bulk acceptance skips a case that was corrected after the officer read it', async () => {
   const author = await resident('改改')
   const { id } = await opens(author, subsidy('改改'))
   await clerk.call(contract.takeStep, step(townId, id, 'return', { what: '账号' }))
@@ -169,7 +171,7 @@ test('together nobody accepts what was corrected after they looked', async () =>
   expect((await accept(3)).items[0]?.done).toBe(true)
 })
 
-test('two first applications at once, and more in a package carried by a neighbour', async () => {
+test('a new applicant can submit two applications concurrently, and more in an offline package', async () => {
   const author = await resident('初次')
   const carrier = await resident('盘文亮')
   await Promise.all([opens(author, subsidy('初次')), opens(author, subsidy('初次'))])

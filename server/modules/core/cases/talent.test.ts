@@ -1,4 +1,4 @@
-/** Given a doctor who applies: recommended, checked twice, judged elsewhere, shown to everybody, awarded, and followed for five years. */
+/** Tests a talent programme application: recommendation, two checks, expert review, public notice, award and five years of follow-up. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import * as contract from '#contract/core/cases'
@@ -31,7 +31,7 @@ beforeAll(async () => {
 afterAll(() => testApp.close())
 
 const line = '李医生，县人民医院儿科主任医师'
-/** @param n which of the people nobody can be */
+/** @param n selects the fictitious identity number */
 const apply = async (n: number, more: object = {}) => {
   const digits = `5300001900010100${n}`
   const person = { name: '李医生', identityNumber: `${digits}${checkCharacter(digits)}`, phone: '' }
@@ -40,7 +40,7 @@ const apply = async (n: number, more: object = {}) => {
   return { params: { caseId: randomUUID() }, body: { procedure: 'talent', version: 1, areaCode: '532530102000', answers } }
 }
 const resident = (name: string) => testApp.signIn('MEMBER', '丙村党支部', { name })
-/** As far as the public notice. */
+/** Creates an application and advances it to the public notice. */
 async function noticed(name: string, n: number): Promise<{ id: string; applicant: Person }> {
   const applicant = await resident(name)
   const { id } = await applicant.call(contract.openMyCase, await apply(n))
@@ -58,7 +58,7 @@ async function noticed(name: string, n: number): Promise<{ id: string; applicant
   }
   return { id, applicant }
 }
-/** So many days later, as the machine sees it. */
+/** Backdates the case by the given days and runs the timeout job. */
 async function later(caseId: string, days: number): Promise<void> {
   await testApp.inside(async (ctx) => {
     await ctx.query(sql`update cases.entry set on_day = on_day - ${days}::int where case_id = ${caseId}`)
@@ -68,7 +68,7 @@ async function later(caseId: string, days: number): Promise<void> {
 }
 const stands = async (who: Person, caseId: string) => (await who.call(contract.getMyCase, { params: { caseId } })).stateWords.zh
 
-test('who is a civil servant cannot apply, and nobody applies twice a year', async () => {
+test('civil servants cannot apply, and a person can apply only once a year', async () => {
   const applicant = await resident('王公务')
   expect((await applicant.call(getProcedure, { params: { code: 'talent' }, query: {} })).way[0]?.by.zh).toBe('推荐单位')
   expect(await applicant.refusal(contract.openMyCase, await apply(1, { civil: true }))).toMatchObject({
@@ -105,7 +105,7 @@ test('who is a civil servant cannot apply, and nobody applies twice a year', asy
   await desks.county.take(third.id, 'reject', { reason: '年龄超过' })
 })
 
-test('from the application to the award, and each year until the support ends', async () => {
+test('an application leads to an award, followed by yearly reports until the support ends', async () => {
   const { id, applicant } = await noticed('李医生', 3)
   const [notice] = (await testApp.stranger.call(listShown, { query: { procedure: 'talent' } })).items
   expect(notice).toMatchObject({ id, name: line, organisationName: '云南省人力资源和社会保障厅' })
@@ -127,7 +127,7 @@ test('from the application to the award, and each year until the support ends', 
   expect(await stands(applicant, id)).toBe('支持期满')
 })
 
-test('where an objection is upheld the applicant is heard before it ends', async () => {
+test('when an objection is upheld, the applicant can respond before being disqualified', async () => {
   const { id, applicant } = await noticed('周医生', 4)
   const neighbour = await resident('张明白')
   const [row] = (await neighbour.call(listShown, { query: { procedure: 'talent' } })).items
@@ -149,7 +149,7 @@ test('where an objection is upheld the applicant is heard before it ends', async
   expect((await testApp.stranger.call(listShown, { query: { procedure: 'talent' } })).items).toEqual([])
 })
 
-test('the card comes with the agreement, says what may be claimed and why, and ends with the support', async () => {
+test('the talent card is issued on signing, lists the eligible services, and is revoked when the support stops', async () => {
   const { id, applicant } = await noticed('吴医生', 5)
   const claim = (service: string) => ({
     params: { caseId: randomUUID() },

@@ -1,4 +1,7 @@
-/** What waits in cases: for the applicant, and for the office of a post, several of the same as one line, unless minutes count. */
+/**
+ * Builds the case tasks on 今天, for applicants and for offices. Cases with the same procedure and state share one task, unless their
+ * deadlines are in minutes.
+ */
 import { holds, isAgency } from '#contract/roles'
 import { type Context, type Node, sql, type Task, type TasksOf } from '#platform'
 import { type Answers, type CompiledCondition, isAgreed, isChosen, list, type Procedure, standsInWords, stepsAt } from '#procedures'
@@ -13,30 +16,30 @@ import { definitionOf } from './caseDetail.ts'
 interface Line {
   procedure: string
   version: number
-  /** A state, or a step that is owed beside it. */
+  /** The state, or the name of a step that is due in parallel (`owed`). */
   stands: string
   count: number
   since: string
   due: string | null
-  /** Where minutes were given. */
+  /** Set if the deadline is measured in minutes. */
   dueAt: string | null
   /** The case that is due first. */
   id: string
   county: string
   name: string | null
-  /** Nobody waits for this office: it only keeps the case in sight. */
+  /** The office only follows the case and has nothing to do. */
   follows?: true
-  /** The offices that are late in what it follows. */
+  /** The names of the overdue offices in a followed case. */
   late?: string | null
 }
 
-/** Of one office so many different things are named; each list is walked along one index. */
+/** The number of task groups per office. Each query scans one index. */
 const mostKinds = 12
 const mostLooked = 500
-/** So many cases in which minutes count have a line each, the newest; so have as many that are followed. */
+/** The newest cases with a deadline in minutes get a task each, up to this limit. The same limit applies to followed cases. */
 const mostAlone = 12
 
-/** These come by the hundred, and are worked off on pages of their own. */
+/** High-volume procedures, which are processed on their own pages. */
 const paged = procedures.flatMap(({ code, page }) => (page === undefined ? [] : [code]))
 
 export async function tasksOf(ctx: Context, keys: Parameters<TasksOf>[1]): Promise<Task[]> {
@@ -44,7 +47,7 @@ export async function tasksOf(ctx: Context, keys: Parameters<TasksOf>[1]): Promi
   if (post === null) return ownTasks(ctx)
   if (!holds(post.role, 'take:case', true)) return []
   const all = (await Promise.all([waitingAt(ctx), followedAt(ctx)])).flat()
-  // A line of many names nobody.
+  // A grouped task shows no names, so only single cases need the exclusion check.
   const apart = await apartFrom(
     ctx,
     keys,
@@ -76,7 +79,7 @@ const waitingAt = (ctx: Context): Promise<Line[]> =>
     group by procedure, version, stands, case when presses and id in (select id from waiting where presses order by due_at desc limit ${mostAlone}) then id end
     order by bool_or(presses) desc, min(due_on), min(since) limit ${mostKinds + 2 * mostAlone}`)
 
-/** What runs under the eyes of this office and does not wait for the caller. */
+/** Lists the cases that this office follows and in which the caller has nothing to do. */
 const followedAt = (ctx: Context): Promise<Line[]> =>
   ctx.query(sql<Line>`
     select k.procedure, k.version, k.state as stands, 1 as count, k.opened_on as since, l.due, l.due_at, l.late, k.id, k.county, null as name, true as follows
@@ -86,12 +89,12 @@ const followedAt = (ctx: Context): Promise<Line[]> =>
         select from cases.turn t where t.county = k.county and t.case_id = k.id and t.node_id = ${ctx.post.node.id} and t.done_on is null and ${isFor(ctx, ctx.post.node)})
     order by k.opened_on desc, k.id limit ${mostAlone}`)
 
-/** @param said what lists show of it, where it stands alone */
+/** @param said the listed answers, if the task is for a single case */
 function taskOf({ post, now }: Context, line: Line, said: Answers): Task {
   const { procedure, version, stands, count, since, due, dueAt, id, follows } = line
   const defined = definitionOf(procedure, version)
   const { words, grave } = defined
-  // A day that was agreed is no day by which to act.
+  // An agreed appointment date is not a deadline.
   const until = isAgreed(defined, stands) ? null : due
   const level = grave?.answers.find((answer) => answer === said[grave.by])
   const { [level === undefined ? '' : (grave?.by ?? '')]: _marked, ...others } = said
@@ -113,7 +116,10 @@ function taskOf({ post, now }: Context, line: Line, said: Answers): Task {
   }
 }
 
-/** Whom and what a case is about. @param until the day that stands beside it */
+/**
+ * Summarises the person and subject of a case.
+ * @param until the due date shown next to the task
+ */
 function aboutOne(
   defined: Procedure<CompiledCondition>,
   { stands, name, late }: Line,
@@ -121,7 +127,7 @@ function aboutOne(
   until: string | null,
   today: string,
 ): LocalizedText {
-  // A day that alone says until when it waits stands beside it anyway.
+  // Skip a date that only repeats the task's due date.
   const { until: dueBy, within } = defined.states[stands] ?? {}
   const answers = Object.entries(said).flatMap(([key, answer]) => {
     const text = isChosen(answer) ? answer.name : answer
@@ -133,14 +139,15 @@ function aboutOne(
     ...answers.filter(({ zh }) => zh !== late),
     ...(late ? [stillWaitedFor(late)] : []),
   ]
-  // What begins and ends on one day is said once.
+  // Remove duplicates, such as equal start and end dates.
   const about = parts.filter(({ zh }, i) => parts.findIndex((part) => part.zh === zh) === i)
   return { zh: about.map(({ zh }) => zh).join(' · '), en: about.map(({ en }) => en).join(' · ') }
 }
 
 /**
- * The word on the button, which only opens the case. Where there is a choice, or it depends on the answers, the case itself offers it. So it does where one
- * could think that pressing was all: a step that asks nothing (已到场), or that says it is done (办完了).
+ * Chooses the label of the task's button, which only opens the case. The label is generic if several steps are possible or the step is
+ * conditional. It is also generic if the step's name would suggest that the click completes it: a step without a form (已到场), or one
+ * worded as done (办完了).
  */
 function actOf(defined: Procedure<CompiledCondition>, { stands, count, follows }: Line): LocalizedText {
   if (follows) return { zh: '看进展', en: 'See how it goes' }
@@ -149,7 +156,7 @@ function actOf(defined: Procedure<CompiledCondition>, { stands, count, follows }
   return count > 1 || only?.form === undefined || only.words.zh.endsWith('了') ? { zh: '去办理', en: 'Handle' } : only.words
 }
 
-/** Where it is done. What people have applied for at an agency is judged at a desk; everything else opens on the face one holds. */
+/** Returns the task's link. Applications to an agency open in the console. Other cases open in the user's current app. */
 function hrefOf({ code, page, area }: Procedure<CompiledCondition>, { id, count }: Line, node: Node): string {
   if (page?.startsWith('/console/') === true) return `${page}?kind=${code}&${count > 1 ? 'view=waiting' : `case=${id}`}`
   if (page !== undefined) return `${page}${count > 1 ? '' : `/${id}`}?of=${node.id}`
@@ -158,7 +165,7 @@ function hrefOf({ code, page, area }: Procedure<CompiledCondition>, { id, count 
   return isAgency(node) ? `/console/cases?case=${id}` : `/cases/${id}?of=${node.id}`
 }
 
-/** An answer as people say it. */
+/** Returns the label of a selected option, or else the answer itself. */
 function sentenceOf({ forms }: Procedure<CompiledCondition>, key: string, answer: string): LocalizedText {
   const { options } = Object.values(forms).find((form) => Object.hasOwn(form, key))?.[key] ?? {}
   return options?.[answer] ?? { zh: answer, en: answer }

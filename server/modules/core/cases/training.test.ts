@@ -1,8 +1,6 @@
 /**
- * Given a branch that needs to learn something, a township that holds a class for two, and three who are enrolled: from the need to the hours in the ledger, and
- * each finds what is theirs to do on 今天.
- *
- * Seen to fail: with places given without looking, with the hours taken from what was announced first.
+ * Tests training from a branch's need to the hours in the study ledger, with three members enrolled in a class for two. Checks the tasks on
+ * 今天 along the way.
  */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -20,7 +18,7 @@ import { paperOf } from '../../../test/offices.ts'
 import { smallTree } from '../../../test/tree.ts'
 import { runJobToEnd } from '../../../test/passTime.ts'
 
-/** The branch stands below a general branch, which holds no classes. */
+/** The branch's parent is a general branch, which does not run classes. */
 const tree = [
   ...smallTree,
   { name: '丁村党总支', kind: 'GENERAL_BRANCH', above: '甲镇党委', county: '532530' },
@@ -83,7 +81,7 @@ const content = (more: object = {}) => ({
 })
 const chosen = (): Chosen => ({ entryId: classId, name: content().subject, organisationId: testApp.node(town).id })
 
-/** What follows from what was done, done once more to see that it changes nothing. */
+/** Runs the jobs for dependent cases, twice to check that they are idempotent. */
 async function letFollow() {
   await testApp.catchUp()
   const jobs = await testApp.inside((ctx) =>
@@ -96,7 +94,7 @@ async function letFollow() {
   await testApp.catchUp()
 }
 
-test('a branch says what it needs to learn, and is told when there is a class', async () => {
+test('a branch reports a training need and gets a task when a class is offered', async () => {
   await open(recorder, branch, needId, 'training-need', { subject: '怎么开好组织生活会', people: 3 })
   expect(await waitsFor(holder), 'past the general branch').toEqual(['培训需求：待答复'])
   for (const openBy of [addDays(today, -365), addDays(today, 730)])
@@ -118,7 +116,7 @@ test.each([
   ['places', { places: 2.5 }, '之间的整数'],
   ['firstDay', { firstDay: addDays(today, -730) }, '请核对年份'],
   ['lastDay', { firstDay: addDays(today, -3), lastDay: addDays(today, -2) }, '已经过去'],
-])('a class whose %s make no sense is neither announced nor changed to that', async (key, more, says) => {
+])('a class with invalid %s is rejected on creation and on change', async (key, more, says) => {
   const fields = [{ path: `body.answers.${key}`, message: expect.stringContaining(says) as string }]
   const params = { organisationId: testApp.node(town).id, caseId: randomUUID() }
   const body = { procedure: 'training-class', version: 1, answers: content(more) }
@@ -126,7 +124,7 @@ test.each([
   expect(await holder.refusal(contract.takeStep, step(town, classId, 'change', content(more)))).toMatchObject({ fields })
 })
 
-describe('who is enrolled', () => {
+describe('an enrolled member', () => {
   const enrol = (n: 0 | 1 | 2) =>
     open(recorder, branch, enrolments[n], 'enrolment', { class: chosen(), member: { memberId: member(n).memberId, name: member(n).name } })
   const stands = async (n: 0 | 1 | 2) =>
@@ -134,7 +132,7 @@ describe('who is enrolled', () => {
   const told = async (n: number) =>
     (await member(n).person.call(listNotifications)).items.map(({ title }) => title.zh.replace(/（.*）/, ''))
 
-  test('gets a place as long as there is one', async () => {
+  test('gets a place while places are free', async () => {
     for (const n of [0, 1, 2] as const) await enrol(n)
     expect(await waitsFor(holder)).toEqual(['培训报名3件：待安排名额'])
     const cases = enrolments.map((caseId) => ({ caseId, seen: 2 }))
@@ -152,7 +150,7 @@ describe('who is enrolled', () => {
     expect(await told(2)).toContain('培训报名：候补')
   })
 
-  test('moves up when somebody gives a place back', async () => {
+  test('moves up from the waiting list when a place is released', async () => {
     await member(0).person.call(contract.moveMyCase, own(enrolments[0], 'giveBack'))
     expect(await waitsFor(holder)).toEqual(['培训报名：让出了名额，可以安排候补'])
     await holder.call(contract.takeStep, step(town, enrolments[0], 'noted'))
@@ -172,7 +170,7 @@ describe('who is enrolled', () => {
     expect(items.map(({ name }) => name).toSorted()).toEqual([member(1).name, member(2).name].toSorted())
   })
 
-  test('hears of it when the class is on another day', async () => {
+  test('is notified when the class is rescheduled', async () => {
     const answers = content({ firstDay: tomorrow, lastDay: tomorrow, hours: 8 })
     await holder.call(contract.takeStep, step(town, classId, 'change', answers))
     await letFollow()
@@ -182,7 +180,7 @@ describe('who is enrolled', () => {
     expect(entries.filter((entry) => entry.step === 'changed')).toHaveLength(1)
   })
 
-  test('has the hours in the ledger once the class is over and somebody else has said who was there', async () => {
+  test('is credited with the hours after the class ends and another person confirms attendance', async () => {
     await testApp.passTime(new Date(`${addDays(today, 2)}T12:00:00+08:00`))
     await letFollow()
     expect(await waitsFor(holder)).toEqual(['培训报名2件：待登记是否参加'])
@@ -206,7 +204,7 @@ describe('who is enrolled', () => {
     expect((await member(1).person.ask(getMyLedgerPaper, { query: { year } })).status).toBe(200)
   })
 
-  test('has a certificate when the time to object is over', async () => {
+  test('gets a certificate when the objection period ends', async () => {
     await testApp.inside((ctx) => ctx.query(sql`update cases.entry set on_day = on_day - 30 where case_id = ${enrolments[1]}`))
     await testApp.inside((ctx) => ctx.query(sql`update cases.case set look_on = platform.today() where id = ${enrolments[1]}`))
     await runJobToEnd(testApp.app, 'cases.keepTime')
@@ -222,7 +220,7 @@ describe('who is enrolled', () => {
   })
 })
 
-test('whoever is enrolled hears that a class was called off, and why', async () => {
+test('cancelling a class closes its enrolments and shows the reason', async () => {
   const [offId, caseId] = [randomUUID(), randomUUID()]
   const on = dayOf(new Date())
   await open(holder, town, offId, 'training-class', content({ subject: '电脑使用', firstDay: on, lastDay: addDays(on, 1) }))

@@ -1,4 +1,4 @@
-/** Given a hall of the county: a teacher books it for a class, a branch for its members; another day is proposed, a guide is found, and how many came is kept. */
+/** Tests booking a visit to a county's exhibition hall: proposing another date, assigning a guide and recording attendance. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import * as contract from '#contract/core/cases'
@@ -53,7 +53,7 @@ const own = (name: string, answers: Record<string, unknown> = {}) =>
   teacher.call(contract.moveMyCase, { params: { caseId, entryId: randomUUID() }, body: { step: name, seen: 99, answers } })
 const waitsFor = async (by: Person) => (await by.call(listMyTasks)).items.filter(({ kind }) => kind.startsWith('cases.'))
 
-test('a school comes on the day on which both agree, and says what it thinks', async () => {
+test('a school accepts a proposed date, visits and leaves feedback', async () => {
   const choice = { params: { code: 'visit', field: 'hall' }, query: { county: '532530' } }
   expect((await teacher.call(listChoices, choice)).items).toMatchObject([{ name: hall.name, organisationName: county }])
   await teacher.call(contract.openMyCase, { params: { caseId }, body: { procedure: 'visit', version: 1, answers: asks() } })
@@ -79,7 +79,7 @@ test('a school comes on the day on which both agree, and says what it thinks', a
   expect(items).toMatchObject([{ said: { came: 40, remark: '孩子们问还能不能再来' } }])
 })
 
-test('a branch comes with its members, and whoever is there that day sees to it', async () => {
+test('a branch books a visit, and another of its officers can accept the proposed date', async () => {
   const recorder = await testApp.signIn('RECORDER', branch, { name: '赵德明' })
   const id = randomUUID()
   const body = { procedure: 'branch-visit', version: 1, answers: asks({ who: '丙村党支部党员', heads: 12, language: 'zh' }) }
@@ -94,7 +94,7 @@ test('a branch comes with its members, and whoever is there that day sees to it'
   await step(guide, id, 'callOff', { reason: '停电' })
 })
 
-test('somebody without an account books at a counter, and the hall finds it', async () => {
+test("a booking made at a counter without an account appears in the hall's worklist", async () => {
   await fillOffices(testApp)
   const counter = await deskAt(testApp, '罗小琴', '532530102000')
   const id = await counter.open('visit', asks({ who: '老年协会' }))

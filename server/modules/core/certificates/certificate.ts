@@ -1,4 +1,4 @@
-/** A certificate as it follows from its case, and the editions of it that are on record. */
+/** Derives a certificate from its case and its stored editions. */
 import { openAnswers, type CaseDetail } from '#modules/core/cases'
 import type { certificateStatus } from '#pass'
 import { type Context, advisoryLock, type LocalizedText, sql } from '#platform'
@@ -7,14 +7,14 @@ import { addDays, addMonths, dayOf } from '#rules'
 
 export interface Edition {
   edition: number
-  /** Null while nobody has been handed it. */
+  /** The index in the county's status lists. Null until the edition is first downloaded. */
   place: number | null
   office: string
   issuedAt: string
   state: keyof typeof certificateStatus
   endedOn: string | null
   actId: string | null
-  /** Why it was ended; empty once the case was erased. */
+  /** Why the edition was replaced or revoked. Empty once the case is erased. */
   reason: string
 }
 
@@ -22,21 +22,24 @@ export interface Certificate {
   whole: CaseDetail
   entryId: string
   title: LocalizedText
-  /** Whom it is of: a child, somebody who has died, or whoever asked. */
+  /** The name of the subject: a child, a deceased person, or the applicant. */
   holder: string
-  /** The side of the office that issued it, and that office as it stands there now. */
+  /** The issuing side, and the office currently on that side. */
   issuer: { side: string; id: string; path: string; name: string }
   validFrom: string
   validUntil: string | null
-  /** Those that were replaced, the first first. */
+  /** The replaced editions, oldest first. `present` is the current one. */
   earlier: Edition[]
   present: Edition
 }
 
-/** Has the case ended in a way that leaves nothing granted? */
+/** Checks whether the case ended with nothing granted. */
 export const isUndone = (end: string | undefined): boolean => end === 'refused' || end === 'withdrawn'
 
-/** The office whose head decides such cases, whoever took the step; where no head does, the office that took it, else the one that receives them. */
+/**
+ * Returns the office whose head decides the procedure, regardless of who took the step. Falls back to the office that took it, then to the
+ * receiving office.
+ */
 function issuerOf({ defined: { sides }, offices }: CaseDetail, took: string): Certificate['issuer'] {
   const standing = [took, ...offices.keys()].filter((name) => offices.has(name))
   const decides = (side: Side | undefined) => isOffice(side) && permissionOf(side) === 'decide:case'
@@ -45,13 +48,16 @@ function issuerOf({ defined: { sides }, offices }: CaseDetail, took: string): Ce
   return { side, id, path, name }
 }
 
-/** The day before the same day of that month; where it has no such day, its last. Source: 民法典 202. */
+/**
+ * Returns the last day of a period of months: the day before the same date, or the month's last day if it has no such date. Source: 民法典
+ * 202.
+ */
 function lastDayAfter(from: string, months: number): string {
   const same = addMonths(from, months)
   return same.slice(8) === from.slice(8) ? addDays(same, -1) : same
 }
 
-/** The certificate that a case has given, if it has. Writes nothing. */
+/** Finds the certificate that a case has produced, if any. Read-only. */
 export async function findCertificate(ctx: Context, whole: CaseDetail): Promise<Certificate | undefined> {
   const { county, id, defined, rows, life, key } = whole
   const entry = rows.find(({ state }) => defined.states[state]?.certificate !== undefined)
@@ -69,7 +75,7 @@ export async function findCertificate(ctx: Context, whole: CaseDetail): Promise<
   const first = { edition: 1, place: null, office: issuer.name, issuedAt, state: 'VALID', endedOn: null, actId: null, reason: '' } as const
   const last = editions.at(-1) ?? first
   const stands = defined.states[stateOf(life)]
-  // The status list follows a moment later (`followCases`); whoever reads the case does not wait for it.
+  // `followCases` updates the status list asynchronously, so derive the revocation from the case here.
   const isOver = isUndone(stands?.end) && last.actId === null
   const said = rows.at(-1)?.answers['reason']
   const reason = typeof said === 'string' ? said : (stands?.words.zh ?? '')
@@ -92,14 +98,14 @@ export function stateNow(ctx: Context, { present, validUntil }: Certificate): 'V
 }
 
 /**
- * Until the commit, no step is taken in the case and nobody else changes its certificate. Without that, an edition could be written after the end of its
- * case was followed, and stay valid. Call it before the case is read.
+ * Locks the case until commit, blocking steps and other certificate changes. Otherwise an edition could be inserted after the case's end
+ * was processed, and stay valid. Call this before reading the case.
  */
 export async function holdCase(ctx: Context, caseId: string): Promise<void> {
   await ctx.query(sql`select from cases.case where id = ${caseId} for no key update`)
 }
 
-/** Gives an edition its place in the status lists, unless it has one. The case is held. */
+/** Assigns an edition its status list index, unless it has one. The case must be locked. */
 export async function putEdition(
   ctx: Context,
   { county, id }: CaseDetail,

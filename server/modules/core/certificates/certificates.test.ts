@@ -1,4 +1,4 @@
-/** Given a certificate on paper: whoever scans it learns how it stands from what the platform publishes, with our code or with a stranger's. */
+/** Tests that a printed certificate can be verified from published data, with our verifier and with a third-party library. */
 import { randomUUID } from 'node:crypto'
 import { SDJwtVcInstance } from '@sd-jwt/sd-jwt-vc'
 import { compactVerify, createLocalJWKSet, decodeJwt } from 'jose'
@@ -47,7 +47,7 @@ const seniorCard = (person = personCalled('李阿香')) =>
     body: { procedure: 'senior-card', version: 1, areaCode: village, answers: { person }, secret },
   })
 
-/** Its paper, and the signed text in the address that its code opens. */
+/** Downloads the certificate PDF and extracts the signed token from its verification URL. */
 async function printed(caseId: string): Promise<{ text: string; pages: number; token: string }> {
   const { certificate } = await resident.call(contract.getMyCertificate, { params: { caseId } })
   const file = (await resident.ask(getMyCasePaper, { params: { caseId, entryId: certificate?.entryId ?? '' } })).body as Buffer
@@ -61,13 +61,13 @@ async function printed(caseId: string): Promise<{ text: string; pages: number; t
 const fetched = (address: string) => testApp.app.http.inject({ url: new URL(address).pathname })
 const fetchList = async (address: string) => (await fetched(address)).body
 
-/** As the public page judges. */
+/** Verifies a token as the public verification page does. */
 async function judged(token: string, at = new Date(), lists = fetchList) {
   const { jwks } = await testApp.stranger.call(contract.getCertificateIssuer)
   return (await verifyCertificate(token, jwks.keys, lists, at)).outcome
 }
 
-/** Knows nothing of this platform: finds the keys by `iss` and the list by `status`, as the standards say. */
+/** Verifies a token with a third-party library, which finds the keys by `iss` and the list by `status`, as the standards specify. */
 async function stranger(token: string) {
   const { origin, pathname } = new URL(decodeJwt(token.slice(0, -1)).iss ?? '')
   const published = (await fetched(`${origin}/.well-known/jwt-vc-issuer${pathname}`)).json<{ jwks: { keys: [] } }>()
@@ -83,7 +83,7 @@ const act = ({ organisationId }: Desk, caseId: string, reason: string) => ({
 })
 const lost = (caseId: string) => ({ params: { caseId, actId: randomUUID() }, body: { reason: '遗失' } })
 
-test('a stranger’s library accepts what is printed; it holds no full name and no number, and no letter of it can be changed', async () => {
+test('a third-party library accepts the token, which has no full name or identity number and detects any changed character', async () => {
   const person = personCalled('李阿香')
   const { id, number, office, certified } = await seniorCard(person)
   const [{ text, pages, token }, again] = await Promise.all([printed(id), printed(id)])
@@ -96,7 +96,7 @@ test('a stranger’s library accepts what is printed; it holds no full name and 
   expect(await judged(token)).toBe('GENUINE')
 
   const { jwks } = await testApp.stranger.call(contract.getCertificateIssuer)
-  // The letter next to it: at the end of the signature that changes none of its bytes.
+  // Replace each character with the next one. At the end of the signature, this leaves the decoded bytes unchanged.
   const changed = Array.from(
     token,
     (letter, n) => token.slice(0, n) + String.fromCodePoint((letter.codePointAt(0) ?? 0) + 1) + token.slice(n + 1),
@@ -106,7 +106,7 @@ test('a stranger’s library accepts what is printed; it holds no full name and 
   await expect(stranger(`${token.slice(0, -20)}${token.at(-20) === 'A' ? 'B' : 'A'}${token.slice(-19)}`)).rejects.toThrow(/Signature/)
 })
 
-test('it is not called genuine without a list, by an old one, or by that of another county', async () => {
+test('the result is UNCHECKED if the status list is missing, expired or from another county', async () => {
   const { token } = await printed((await seniorCard()).id)
   expect(await judged(token, new Date(), () => Promise.resolve(''))).toBe('UNCHECKED')
   expect(await judged(token, new Date(Date.now() + 2 * 86_400_000))).toBe('UNCHECKED')
@@ -118,7 +118,7 @@ test('it is not called genuine without a list, by an old one, or by that of anot
   })
 })
 
-test('issued again, the one before is void; an act counts once, and a holder does not go on for ever', async () => {
+test('reissuing voids the previous edition, is idempotent, and is limited for the holder', async () => {
   const { id, number } = await seniorCard()
   const first = await printed(id)
   const asked = lost(id)
@@ -139,7 +139,7 @@ test('issued again, the one before is void; an act counts once, and a holder doe
   expect((await clerk.person.call(contract.reissueCertificate, act(clerk, id, '本人到窗口申请'))).certificate?.edition).toBe(7)
 })
 
-test('the head of the office that issued it takes it back, but not their own; its holder reads why, and what they can do', async () => {
+test("the issuer's head can revoke any certificate but their own, and the holder sees the reason and the remedies", async () => {
   const { id } = await seniorCard()
   const { token } = await printed(id)
   expect(await clerk.person.refusal(contract.takeBackCertificate, act(clerk, id, '不符'))).toMatchObject({ status: 403 })
@@ -161,7 +161,7 @@ test('the head of the office that issued it takes it back, but not their own; it
   expect(await resident.refusal(contract.reissueMyCertificate, lost(id))).toMatchObject({ code: 'WRONG_STATE' })
 })
 
-test('granted on a promise, it verifies until the promise was found untrue', async () => {
+test('a certificate granted on a promise stays valid until it is revoked after a failed check', async () => {
   const answers = { applicant: personCalled('王小二'), businessName: '小二理发店', premises: '村口', delivery: 'ELECTRONIC', promise: true }
   const body = { procedure: 'service.public-hygiene', version: 1, areaCode: village, answers }
   const { id } = await resident.call(cases.openMyCase, { params: { caseId: randomUUID() }, body })
@@ -185,7 +185,7 @@ test('granted on a promise, it verifies until the promise was found untrue', asy
   expect((await printed(id)).text).toMatch(/撤销决定书.*没有消毒设施/)
 })
 
-test('taken back before it was delivered or checked, it is handed over no more and waits for nobody', async () => {
+test('revoking before delivery or inspection blocks those steps and removes their tasks', async () => {
   const [officer, head] = [
     await deskAt(testApp, '白卫健', county, 'HEALTH'),
     await deskAt(testApp, '钱局长', county, 'HEALTH', 'AGENCY_HEAD'),
@@ -201,7 +201,7 @@ test('taken back before it was delivered or checked, it is handed over no more a
   }
 })
 
-test('a ruling says what was found and what is ordered', async () => {
+test('a ruling states the findings and the order', async () => {
   const answers = { applicant: personCalled('盘老大'), otherSide: '邓老二', site: '上寨水田', story: '田埂被挪了', delivery: 'ELECTRONIC' }
   const body = { procedure: 'service.land-dispute', version: 1, areaCode: village, answers }
   const { id } = await resident.call(cases.openMyCase, { params: { caseId: randomUUID() }, body })
@@ -212,7 +212,7 @@ test('a ruling says what was found and what is ordered', async () => {
   expect((await printed(id)).text).toMatch(/邓老二.*田埂向东挪了两米.*决定如下.*以原田埂为界，十五日内恢复。.*行政复议/)
 })
 
-test('erasing its case leaves the paper valid and its reasons unreadable; it can still be taken back', async () => {
+test('after the case is erased, the certificate stays valid and revocable but its reasons are unreadable', async () => {
   const { id } = await seniorCard()
   await resident.call(contract.reissueMyCertificate, lost(id))
   const { token } = await printed(id)
@@ -226,7 +226,7 @@ test('erasing its case leaves the paper valid and its reasons unreadable; it can
   expect(await testApp.inside((ctx) => ctx.query(sql`select from platform.audit where purpose = '发错了'`))).toHaveLength(1)
 })
 
-test('the papers on the way say what held on their day: pages and originals, limits and fees', async () => {
+test('the receipt and the acceptance notice keep their original pages, originals, time limits and fees', async () => {
   const fileId = randomUUID()
   const photo = await sharp({ create: { width: 8, height: 8, channels: 3, background: 'white' } })
     .png()
@@ -258,7 +258,7 @@ test('the papers on the way say what held on their day: pages and originals, lim
   expect(readPdf(form.body as Buffer).text).toContain('收费：40.00元')
 })
 
-test('after a change of key both verify; once the old one is dropped, its holder fetches the paper again', async () => {
+test('after key rotation both tokens verify, and after the old key is removed only a new download does', async () => {
   const { id } = await seniorCard()
   const old = await printed(id)
   const [path, keys, next] = [keyFileOf(undefined, testApp.dataDir), readKeys(undefined, testApp.dataDir), newKey()]
@@ -279,7 +279,7 @@ test('after a change of key both verify; once the old one is dropped, its holder
   expect(certificates[0]?.publicKey.x).not.toBe(certifiers[0]?.publicKey.x)
 })
 
-test('it is valid to the end of the last day that its paper names, and is not issued again after that', async () => {
+test('a certificate is valid through its last day, and cannot be reissued after that', async () => {
   const station = await deskAt(testApp, '普代办', village)
   const body = {
     procedure: 'service.residence-proof',

@@ -1,4 +1,4 @@
-/** Issuing again 补发 and taking back 撤销: each ends the present edition. */
+/** Reissues (补发) and revokes (撤销) certificates. Both end the current edition. */
 import { moveByItself, refuseOwn, sealAnswers } from '#modules/core/cases'
 import { domainError, type Context, DomainError, notify, type Projection, type LocalizedText, type Services, sql } from '#platform'
 import { findProcedure } from '#procedures/definitions'
@@ -14,7 +14,10 @@ type Ended = 'REPLACED' | 'TAKEN_BACK'
 
 const takenBack = () => domainError('WRONG_STATE', '这份证照已经撤销。', 'This certificate has been taken back.')
 
-/** Why it cannot be issued again now. @param byIssuer the office that issued it does it, as often as it sees fit */
+/**
+ * Returns the error that prevents a reissue now, if any.
+ * @param byIssuer true for the issuing office, which may reissue any number of times
+ */
 export function refusalOfReissue(ctx: Context, certificate: Certificate, byIssuer: boolean): DomainError | undefined {
   const state = stateNow(ctx, certificate)
   if (certificate.whole.key === undefined) return new DomainError('ENDED')
@@ -30,7 +33,10 @@ export function refusalOfReissue(ctx: Context, certificate: Certificate, byIssue
   )
 }
 
-/** @throws DomainError WRONG_STATE, ENDED when the case was erased, ID_TAKEN */
+/**
+ * Replaces the current edition with a new one.
+ * @throws DomainError WRONG_STATE, ENDED if the case was erased, ID_TAKEN
+ */
 export async function reissue(ctx: Context, certificate: Certificate, act: Act, byIssuer: boolean): Promise<void> {
   if (wasDone(certificate, act, 'REPLACED')) return
   const refusal = refusalOfReissue(ctx, certificate, byIssuer)
@@ -45,7 +51,8 @@ export async function reissue(ctx: Context, certificate: Certificate, act: Act, 
 }
 
 /**
- * A case that still runs ends with it, by its step `takeBack`. Source: 行政许可法 69; the remedy 行政复议法 20, 行政诉讼法 46.
+ * Revokes a certificate, and ends a case that is still open with its step 'takeBack'. Source: 行政许可法 69; for the remedies, 行政复议法
+ * 20 and 行政诉讼法 46.
  * @throws DomainError WRONG_STATE, SAME_PERSON, ID_TAKEN
  */
 export async function takeBack(ctx: Context, keys: Services, certificate: Certificate, act: Act): Promise<void> {
@@ -63,7 +70,10 @@ export async function takeBack(ctx: Context, keys: Services, certificate: Certif
   })
 }
 
-/** Is this very act on record? @throws DomainError ID_TAKEN when another has its id */
+/**
+ * Checks whether this request was already applied.
+ * @throws DomainError ID_TAKEN if a different request used the id
+ */
 function wasDone({ whole, earlier, present }: Certificate, { actId, reason }: Act, state: Ended): boolean {
   const before = [...earlier, present].find((edition) => edition.actId === actId)
   if (before === undefined) return false
@@ -77,14 +87,14 @@ async function end(ctx: Context, { whole, present, issuer }: Certificate, { actI
   await ctx.query(sql`
     update certificates.edition set state = ${state}, ended_on = ${dayOf(ctx.now)}, act_id = ${actId}, reason = ${key === undefined ? null : sealAnswers(key, actId, { reason })}
     where county = ${county} and case_id = ${id} and edition = ${present.edition}`)
-  // An erased case has no key to keep the reason under: it stands in the audit.
+  // An erased case has no key to encrypt the reason, so it goes into the audit log.
   const by = key === undefined ? { ...ctx.caller, purpose: reason } : ctx.caller
   const more = { person: applicantId ?? id, data: { edition: present.edition }, by }
   if (state === 'REPLACED') ctx.happened('certificates.certificate.reissued', { ...issuer, county }, id, more)
   else ctx.happened('certificates.certificate.takenBack', { ...issuer, county }, id, more)
 }
 
-/** Not of what they did themselves. The reason is personal, and stays in the case. */
+/** Notifies the holder, unless they made the change. The reason is personal data, so it stays in the case. */
 async function tellHolder(
   ctx: Context,
   { whole, title }: Certificate,
@@ -108,7 +118,7 @@ async function tellHolder(
   )
 }
 
-/** A case that ends refused or withdrawn takes its certificate with it; `cases` tells its holder. */
+/** Revokes the certificate of a case that ends as refused or withdrawn. The `cases` module notifies the holder. */
 export const followCases: Projection = {
   name: 'certificates.follow',
   listens: ['cases.case.moved'],
@@ -124,6 +134,6 @@ export const followCases: Projection = {
         update certificates.edition set state = 'TAKEN_BACK', ended_on = ${closedOn} where county = ${county} and case_id = ${id} and state = 'VALID'`)
     }
   },
-  // What was taken back stays so.
+  // Revocations are never undone.
   async reset() {},
 }

@@ -1,4 +1,4 @@
-/** Certificates 证照: the paper of a case that is signed, verifies without an account, can be issued again and taken back. */
+/** Certificates (证照): signed documents produced by cases. They can be verified without an account, reissued and revoked. */
 import type { Module } from '#platform'
 import { followCases } from './change.ts'
 import { routes } from './routes.ts'

@@ -8,7 +8,7 @@ import { type Certificate, findCertificate, holdCase, stateNow } from './certifi
 import { refusalOfReissue, reissue, takeBack } from './change.ts'
 import { publicKeys, signList } from './signing.ts'
 
-/** Who somebody is to a certificate. `holder`: who applied, or the counter that did it for them. */
+/** The caller's relation to a certificate. `holder` is the applicant, or the counter that applied for them. */
 type Part = 'head' | 'issuer' | 'holder' | 'onlooker'
 
 interface Read {
@@ -18,7 +18,10 @@ interface Read {
 }
 
 export function routes(services: Services): RouteHandler[] {
-  /** A case that an operation of `cases` shows to the caller. A receipt may have been lost with the certificate: its secret only reads. */
+  /**
+   * Loads a certificate through a `cases` operation, which checks access. A receipt secret gives read access only, because the receipt may
+   * have been lost with the certificate.
+   */
   async function readBy(
     ctx: Context,
     read: Operation,
@@ -69,7 +72,7 @@ export function routes(services: Services): RouteHandler[] {
   ]
 }
 
-/** @throws DomainError WRONG_STATE when there is none, or it is not up to them */
+/** @throws DomainError WRONG_STATE if there is no certificate, or the caller has none of the given roles */
 function mustBe({ certificate, part }: Read, parts: readonly Part[]): Certificate {
   if (certificate === undefined) throw domainError('WRONG_STATE', '这个办件没有发过证照。', 'This case has given no certificate.')
   if (parts.includes(part)) return certificate

@@ -1,4 +1,4 @@
-/** What strangers get: the signed certificate, the keys, and the status lists (docs/certificates.md). */
+/** Produces what verifiers need: the signed certificate, the public keys and the status lists (docs/certificates.md). */
 import { readShown, type CaseDetail } from '#modules/core/cases'
 import { certificateStatus, kidOf, signCertificate, type Signer, signStatusesTwin } from '#pass'
 import { type Context, DomainError, type Services, sql } from '#platform'
@@ -7,7 +7,7 @@ import { type Certificate, type Edition, findCertificate, holdCase, putEdition }
 
 type Keys = Pick<Services, 'secrets'>
 
-/** Places in one status list: whoever fetches it does not tell which of so many certificates they hold. */
+/** Entries per status list. A verifier fetches the whole list, and so does not reveal which certificate it checks. */
 const listPlaces = 32_768
 
 const issuerAt = (origin: string): string => `${origin}/certificates`
@@ -16,27 +16,28 @@ const startOf = (day: string): Date => new Date(`${day}T00:00:00+08:00`)
 
 async function signerOf({ secrets }: Keys): Promise<Signer> {
   const [newest] = secrets.certificates
-  if (newest === undefined) throw new Error('no pair to sign certificates with')
+  if (newest === undefined) throw new Error('no key pair for signing certificates')
   const jwk = newest.privateKey.export({ format: 'jwk' }) as JsonWebKey
   const privateKey = await crypto.subtle.importKey('jwk', jwk, { name: 'ECDSA', namedCurve: 'P-256' }, false, ['sign'])
   return { kid: await kidOf(newest.publicKey), privateKey }
 }
 
-/** Every key of the key file counts, until it is dropped there. */
+/** Returns the issuer's public keys. Each stays valid until it is removed from the key file. */
 export async function publicKeys({ secrets }: Keys, origin: string) {
   const keys = secrets.certificates.map(async ({ publicKey }) => ({ ...publicKey, kid: await kidOf(publicKey), alg: 'ES256' }))
   return { issuer: issuerAt(origin), jwks: { keys: await Promise.all(keys) } }
 }
 
-/** What its paper says beside the case. */
+/** The certificate data printed on the PDF in addition to the case. */
 export interface HandedOut extends Omit<Certificate, 'whole'> {
-  /** The page that verifies it, with the signed text after `#`; null once it was taken back. */
+  /** The URL of the verification page, with the signed token after `#`. Null if the certificate is revoked. */
   address: string | null
 }
 
 /**
- * The certificate of a case for its paper, signed with the key of today. Its first edition is written down when it is first handed out.
- * @param shown a case that the caller may read @throws DomainError NOT_FOUND when it has given none
+ * Signs a case's certificate with the current key, for its PDF. Stores the first edition on first use.
+ * @param shown a case that the caller may read
+ * @throws DomainError NOT_FOUND if the case has no certificate
  */
 export async function handOut(ctx: Context, services: Keys, shown: Pick<CaseDetail, 'county' | 'id'>, origin: string): Promise<HandedOut> {
   await holdCase(ctx, shown.id)
@@ -61,7 +62,10 @@ export async function handOut(ctx: Context, services: Keys, shown: Pick<CaseDeta
   return { ...certificate, address: `${origin}/verify/certificate#${await signCertificate(content, await signerOf(services))}` }
 }
 
-/** One status list as it stands now; it reads only the editions that have ended. @throws DomainError NOT_FOUND for a list that nothing is in */
+/**
+ * Signs the current version of one status list. Reads only the ended editions.
+ * @throws DomainError NOT_FOUND if no certificate is in this list
+ */
 export async function signList(
   ctx: Context,
   services: Keys,

@@ -1,4 +1,4 @@
-/** What crosses: the tree and the roster in, a notice out, and its days back. */
+/** Tests the built-in streams: the organisation tree and rosters into the intranet, notices out, and their publication dates back in. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { getExchange, makePackage, unpackPackage } from '#contract/core/exchange'
@@ -21,7 +21,7 @@ import { isAtTop } from './status.ts'
 
 let outer: TestApp
 let inner: TestApp
-/** Of the organisation department: outside, and inside. */
+/** Organisation department users: `office` on the extranet, `reader` on the intranet. */
 let office: Person
 let reader: Person
 let members: string[]
@@ -33,7 +33,7 @@ const disc = async () => {
 const at = (name: string) => ({ organisationId: outer.node(name).id })
 const totalAt = async (name: string) => (await reader.call(listMembers, { params: at(name), query: {} })).total
 
-/** What both zones are to know alike. */
+/** Reads the data that must be equal in both zones. */
 const known = (testApp: TestApp) =>
   testApp.inside(async (ctx) => {
     const all = await ctx.query(sql<{ id: string }>`select id from organisations.organisation`)
@@ -59,8 +59,8 @@ afterAll(async () => {
   await outer.close()
 })
 
-describe('the tree and the roster', () => {
-  test('are read inside as outside, without telephones and addresses, and under other keys', async () => {
+describe('the organisation tree and rosters', () => {
+  test('are copied to the intranet without phone numbers and addresses, and encrypted with its own keys', async () => {
     const params = { ...at('乙村党支部'), memberId: randomUUID() }
     const secretary = await outer.signIn('BRANCH_SECRETARY', '乙村党支部')
     await secretary.call(putMember, { params, body: memberBody({ phone: '19700000009', address: '乙村三组', work: '务农' }) })
@@ -74,7 +74,7 @@ describe('the tree and the roster', () => {
     expect(() => outer.app.services.secrets.open(sealed)).toThrow(Error)
   })
 
-  test('follow a member into another county, whichever roster comes last', async () => {
+  test("reflect a member's transfer to another county, whichever roster arrives last", async () => {
     const before = await known(outer)
     const params = { ...at('甲村党支部'), memberId: members[0] ?? '' }
     await office.call(transferMember, { params, body: { branchId: outer.node('丙村党支部').id, since: dayOf(new Date()) } })
@@ -85,7 +85,7 @@ describe('the tree and the roster', () => {
     expect(await known(inner)).toEqual(await known(outer))
   })
 
-  test('follow a township to another superior, with all below it', async () => {
+  test("reflect a township's move to another superior, with its subtree", async () => {
     const today = dayOf(new Date())
     const change = { kind: 'MOVE', newParentId: outer.node('省委').id } as const
     const { version } = await office.call(getOrganisation, { params: at('甲镇党委'), query: {} })
@@ -97,7 +97,7 @@ describe('the tree and the roster', () => {
     expect([await totalAt('甲县委'), await totalAt('甲镇党委')]).toEqual([0, 3])
   })
 
-  test('never take the top from the officers, nor give it to others', async () => {
+  test('reject changes that would alter the top organisation or the scope of intranet posts', async () => {
     const { copies } = await known(outer)
     const arriving = async (name: string, more: object) => {
       const { id, ...copy } = copies.find((one) => one.id === outer.node(name).id) ?? expect.unreachable()
@@ -111,20 +111,20 @@ describe('the tree and the roster', () => {
       await expect.soft(arriving('省委', lie)).rejects.toMatchObject({ code: 'REFUSED' })
     for (const path of [county.path.slice(top.path.length), `${top.path}other/`])
       await expect.soft(arriving('乙县委', { path })).rejects.toMatchObject({ code: 'REFUSED' })
-    // With a post at it, it comes under nobody else.
+    // An organisation with an intranet post cannot move to another superior.
     await inner.signIn('PERSONNEL_HEAD', county)
     const { id, path } = outer.node('甲县委')
     await expect(arriving('乙县委', { parentId: id, path: `${path}${county.path.slice(top.path.length)}` })).rejects.toMatchObject({
       code: 'REFUSED',
     })
-    // Nor into another county, by which its files are found and its quotas go.
+    // Nor can it change its county, on which its files and quotas depend.
     await expect(arriving('乙县委', { county: '530000' })).rejects.toMatchObject({ code: 'REFUSED' })
     await expect(arriving('乙县委', { dissolvedOn: '2026-01-01' })).rejects.toMatchObject({ code: 'REFUSED' })
-    // Its superior is still on the way.
+    // An organisation whose superior has not arrived yet is not the top.
     expect(isAtTop({ ...county, parentId: null })).toBe(false)
   })
 
-  test('become the same tree when those below arrive first', async () => {
+  test('form the same tree when children arrive before their parents', async () => {
     const { copies } = await known(outer)
     await inner.inside(async (ctx) => {
       for (const table of ['affiliation', 'organisation']) await ctx.query(sql`delete from ${sql.table(`organisations.${table}`)}`)
@@ -148,7 +148,7 @@ describe('a notice', () => {
   }
   const stood = () => inner.inside((ctx) => shownSince(ctx, id))
 
-  test('with an identity number, a mobile number or a birthday is not released', async () => {
+  test('is rejected if it contains a mobile number or has invalid dates', async () => {
     await expect(released({ text: '电话 13812345678' })).rejects.toMatchObject({
       fields: [{ path: 'body.text' }],
       sentence: { zh: '公开的内容里不能有个人手机号，请改留办公电话。' },
@@ -156,7 +156,7 @@ describe('a notice', () => {
     await expect(released({ untilOn: '2026-03-01' })).rejects.toMatchObject({ fields: [{ path: 'body.untilOn' }] })
   })
 
-  test('that comes late is read by anybody from that day, loses no working day, and the intranet learns its days', async () => {
+  test('that arrives late is public from that day for its full period, and the intranet learns the dates', async () => {
     expect(await titlesOn('2026-03-04')).toEqual([])
     await released()
     await carry(inner, outer)
@@ -171,7 +171,7 @@ describe('a notice', () => {
     expect((await outer.stranger.refusal(getShown, { params: { caseId: id } })).status).toBe(404)
   })
 
-  test('is not believed to have stood before it was released, or for fewer days', async () => {
+  test('ignores reported dates that start or end earlier than the released ones', async () => {
     const { contentHash } = await inner.inside((ctx) => ctx.get(sql<{ contentHash: string }>`select content_hash from exchange.notice`))
     for (const lie of [{ fromOn: '2020-03-02' }, { untilOn: '2026-03-03' }]) {
       await inner.inside((ctx) => noticesShown.receive(ctx, inner.app.services, id, { ...days, ...lie, contentHash }))
@@ -179,7 +179,7 @@ describe('a notice', () => {
     }
   })
 
-  test('that is corrected counts its days anew, and one that is taken back is gone', async () => {
+  test('restarts its period when corrected, and disappears when withdrawn', async () => {
     await released({ title: '更正公示', fromOn: '2026-03-16', untilOn: '2026-03-23' })
     expect(await stood()).toBeUndefined()
     await carry(inner, outer)
@@ -190,7 +190,7 @@ describe('a notice', () => {
   })
 })
 
-test('a withdrawal that is kept back is shown as one', async () => {
+test('a withheld withdrawal is displayed as a deletion', async () => {
   const [{ maker, approver }, { services }] = [await officersOf(inner), inner.app]
   const [id, params] = [randomUUID(), { packageId: randomUUID() }]
   await inner.inside(async (ctx) => {

@@ -1,23 +1,24 @@
-/** What a file holds and whether it is genuine, said without a server or a database. */
+/** Inspects and verifies a package file without a server or a database. */
 import { zones } from '#contract/core/exchange'
 import type { Secrets } from '#platform'
 import { decrypt, fingerprintOf, look } from './envelope.ts'
 import { mayLeave } from './protocol.ts'
 
 const faults = {
-  NOT_A_PACKAGE: '这不是交换包，请换一个 .yglx 文件 / no package: name a .yglx file',
+  NOT_A_PACKAGE: '这不是交换包，请换一个 .yglx 文件 / not a package: specify a .yglx file',
   DAMAGED: '已损坏或不完整，请重新下载、刻盘 / damaged or incomplete: have it downloaded and written again',
   FORGED: '签名之后被改动过，请保留介质并报告安全管理员 / altered after it was signed: keep the disc and tell the security administrator',
   UNKNOWN_SENDER:
     '与您给的指纹不一致，请核对；无误则报告安全管理员 / not the fingerprint you gave: check it, then tell the security administrator',
-  NOT_RELEASED: '含有不准带出内网的内容，请报告安全管理员 / it holds what may not leave the intranet: tell the security administrator',
+  NOT_RELEASED: '含有不准带出内网的内容，请报告安全管理员 / contains data that may not leave the intranet: tell the security administrator',
 }
 
 const fault = (code: keyof typeof faults, before: string[] = []) => ({ isSound: false, lines: [...before, faults[code]] })
 
 /**
- * @param secrets of either zone; without them only the outside is shown
- * @param fingerprint of the zone that should have made it: anybody can sign with keys of their own
+ * Describes a package file as lines for the terminal.
+ * @param secrets the keys of either zone; without them only the manifest is shown
+ * @param fingerprint of the expected sender; a valid signature alone proves nothing, because an attacker can sign with their own keys
  */
 export async function describeFile(file: Buffer, secrets?: Secrets, fingerprint?: string): Promise<{ isSound: boolean; lines: string[] }> {
   const outside = look(file)
@@ -27,15 +28,15 @@ export async function describeFile(file: Buffer, secrets?: Secrets, fingerprint?
   const lines = [
     `${number === 0 ? '回执 / receipt' : `第 ${number} 号包 / package ${number}`} · ${new Date(stamp).toJSON()}`,
     `来自${zones.words[from.zone].zh} / from the ${from.zone}`,
-    `完整，签名者的指纹 / whole, and signed by ${fingerprintOf(from)}`,
+    `完整，签名者的指纹 / intact, signed by ${fingerprintOf(from)}`,
   ]
   if (fingerprint !== undefined && fingerprint.toUpperCase() !== fingerprintOf(from)) return fault('UNKNOWN_SENDER', lines)
   lines.push(
     fingerprint === undefined ? '指纹与发出方的一致才是真件 / genuine only if that is the fingerprint of its zone' : '真件 / genuine',
   )
   const letter = secrets && (await decrypt(outside, secrets))
-  if (letter === undefined) return { isSound: true, lines: [...lines, '没有能打开它的密钥（KEY_FILE） / no key here opens it'] }
-  // As JSON, so that nothing in it can steer the terminal.
+  if (letter === undefined) return { isSound: true, lines: [...lines, '没有能打开它的密钥（KEY_FILE） / no available key can decrypt it'] }
+  // Print as JSON, so that the content cannot inject terminal control sequences.
   const all = [...lines, ...letter.items.map(({ stream, key, value }) => JSON.stringify([stream, key, value]))]
   return letter.items.every((item) => mayLeave(from.zone, item)) ? { isSound: true, lines: all } : fault('NOT_RELEASED', all)
 }

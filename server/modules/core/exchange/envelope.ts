@@ -1,6 +1,7 @@
 /**
- * A package as a file of five lines: the format's name, the manifest, the letter encrypted to both zones (JWE, RFC 7516), Ed25519 signatures of those
- * three, and SHA-256 of those four. The sum tells bad luck from bad will. Nothing is decrypted before the signature of a known zone holds.
+ * The package file format. It has five lines: the format name, the manifest, the payload encrypted for both zones (JWE, RFC 7516), Ed25519
+ * signatures of the first three lines, and the SHA-256 of the first four. The checksum distinguishes accidental damage from tampering. An
+ * import decrypts only after verifying a known zone's signature.
  */
 import { createHash, createPublicKey, verify } from 'node:crypto'
 import { GeneralEncrypt, generalDecrypt, type GeneralJWE } from 'jose'
@@ -11,7 +12,7 @@ import { faultOf, type Finding, type Item, type Mark, type Receipt } from './pro
 
 const format = 'yigongli exchange 1'
 const Stamp = z.int().min(0)
-/** What the database can hold. */
+/** A string that PostgreSQL can store. */
 const words = (max: number) =>
   z
     .string()
@@ -19,7 +20,7 @@ const words = (max: number) =>
     .refine((text) => text.isWellFormed() && !text.includes('\0'))
 const Coordinate = z.base64url().length(43)
 
-/** The public keys of a zone: all that it signs with, and the one that is written to. */
+/** A zone's public keys: all its signing keys, and its encryption key. */
 const Card = z.strictObject({
   zone: z.enum(zones),
   signers: z.array(words(200)).min(1).max(32),
@@ -27,11 +28,11 @@ const Card = z.strictObject({
 })
 export type Card = z.output<typeof Card>
 
-/** Number 0 is a receipt by itself. `to` is the `kid` of the key it is for. */
+/** Number 0 marks a standalone receipt. `to` is the `kid` of the recipient's key. */
 const Manifest = z.strictObject({ from: Card, to: Coordinate, number: z.int().min(0).max(1_000_000), stamp: Stamp, previous: Stamp })
 
 const Letter = z.strictObject({
-  /** Its receipt as eight characters, known only to who could open it. */
+  /** The package's eight-character receipt code. Knowing it proves that the package was decrypted. */
   code: words(8),
   receipt: z.strictObject({ stamp: Stamp, runs: z.array(z.tuple([Stamp, Stamp])).max(10_000), refused: z.int().min(0) }),
   items: z
@@ -51,7 +52,7 @@ export function cardOf(zone: Zone, secrets: Secrets): Card {
   return Card.parse({ zone, signers: secrets.signers, key: secrets.packages[0]?.publicKey })
 }
 
-/** 80 bits in five groups, for two people to compare. */
+/** Returns a card's fingerprint: 80 bits in five groups, for two people to compare. */
 export const fingerprintOf = ({ zone, signers, key }: Card): string =>
   digestOf(JSON.stringify([zone, signers, key.x, key.y, key.kid]))
     .slice(0, 20)
@@ -60,7 +61,7 @@ export const fingerprintOf = ({ zone, signers, key }: Card): string =>
 
 export const writeCard = (card: Card): string => Buffer.from(JSON.stringify(card)).toString('base64url')
 
-/** Undefined when it is none, or its keys are no keys. */
+/** Parses a key card. Returns undefined if the card or its keys are invalid. */
 export function readCard(text: string): Card | undefined {
   try {
     const card = Card.parse(JSON.parse(Buffer.from(text, 'base64url').toString()))
@@ -74,7 +75,9 @@ export function readCard(text: string): Card | undefined {
 export const nameOf = (from: Zone, { number, stamp }: Mark): string =>
   `${from}-${number === 0 ? 'receipt' : String(number).padStart(6, '0')}-${stamp}.yglx`
 
-/** The sender can open it too, so that what leaves can be looked at by the gate (`npm run package:read`). */
+/**
+ * Encrypts and signs a package file. The sender can decrypt it too, so that it can be inspected before it leaves (`npm run package:read`).
+ */
 export async function seal(zone: Zone, secrets: Secrets, to: Card, { number, stamp, previous }: Mark, letter: Letter): Promise<Buffer> {
   const from = cardOf(zone, secrets)
   const encrypt = new GeneralEncrypt(Buffer.from(JSON.stringify(letter))).setProtectedHeader({ enc: 'A256GCM' })
@@ -89,12 +92,12 @@ export async function seal(zone: Zone, secrets: Secrets, to: Card, { number, sta
 
 interface Outside {
   manifest: z.output<typeof Manifest>
-  /** Each key of its card has signed it. */
+  /** True if every signing key on the sender's card has signed the file. */
   isSigned: boolean
   encrypted: string
 }
 
-/** What anybody can see of a file, without a key. */
+/** Parses a file and checks its checksum and signatures. Needs no private key. */
 export function look(file: Buffer): Outside | 'NOT_A_PACKAGE' | 'DAMAGED' | 'FORGED' {
   if (file.length > mostBytes) return 'NOT_A_PACKAGE'
   if (file.subarray(-65).toString('latin1') !== `${digestOf(file.subarray(0, -65))}\n`)
@@ -116,7 +119,7 @@ export function look(file: Buffer): Outside | 'NOT_A_PACKAGE' | 'DAMAGED' | 'FOR
   }
 }
 
-/** The letter, if one of these keys opens it. */
+/** Decrypts the payload. Returns undefined if none of these keys fits. */
 export async function decrypt({ encrypted }: Outside, secrets: Secrets): Promise<Letter | undefined> {
   const only = { keyManagementAlgorithms: ['ECDH-ES+A256KW'], contentEncryptionAlgorithms: ['A256GCM'] }
   for (const { privateKey } of secrets.packages) {
@@ -124,7 +127,7 @@ export async function decrypt({ encrypted }: Outside, secrets: Secrets): Promise
       const { plaintext } = await generalDecrypt(JSON.parse(encrypted) as GeneralJWE, privateKey, only)
       return Letter.parse(JSON.parse(Buffer.from(plaintext).toString()))
     } catch {
-      // It is for another of the keys, or for none.
+      // Wrong key or invalid payload: try the next key.
     }
   }
   return undefined
@@ -132,6 +135,7 @@ export async function decrypt({ encrypted }: Outside, secrets: Secrets): Promise
 
 export type Opened = { fault: Finding['code'] } | { mark: Mark; from: Card; letter: Letter }
 
+/** Verifies that a file comes from the paired zone and decrypts it. Returns a fault code if a check fails. */
 export async function open(zone: Zone, secrets: Secrets, peer: Card, file: Buffer): Promise<Opened> {
   const outside = look(file)
   if (outside === 'NOT_A_PACKAGE') return { fault: outside }

@@ -1,4 +1,4 @@
-/** Two real zones, and the bad luck of a disc. */
+/** Tests the exchange between two real zones, including lost, late, damaged and forged packages. */
 import { randomUUID } from 'node:crypto'
 import { mkdirSync, readdirSync, utimesSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -63,7 +63,7 @@ afterAll(async () => {
   await outer.close()
 })
 
-test("last week's disc after this week's is asked for and overwrites nothing; the same twice changes nothing", async () => {
+test('a missing package is requested, overwrites nothing newer when it arrives, and is ignored the second time', async () => {
   const [old, fresh] = [await disc('a', 'old'), await disc('a', 'new')]
   expect(await bring(fresh)).toEqual(['TAKEN', 'GAP'])
   expect(await bring(await download(inner, there.maker), here)).toEqual(['RECEIPT', 'ASKED'])
@@ -74,7 +74,7 @@ test("last week's disc after this week's is asked for and overwrites nothing; th
   expect(await states()).toEqual(['CONFIRMED', 'CONFIRMED'])
 })
 
-test('one byte turned, altered, carried back, for another zone, from a stranger: each is named', async () => {
+test('damaged, forged, returned, misaddressed and unknown-sender files each get their own finding', async () => {
   const file = await disc('b', 'secret')
   const [ours, theirs, stranger] = [outer.app.services.secrets, inner.app.services.secrets, new Secrets(newKeys())]
   expect(await bring(Buffer.from(file.map((byte, n) => (n === 900 ? byte ^ 1 : byte))))).toEqual(['DAMAGED'])
@@ -90,7 +90,7 @@ test('one byte turned, altered, carried back, for another zone, from a stranger:
   expect([kept.has('b'), await bring(file)]).toEqual([false, ['TAKEN']])
 })
 
-test('two dozen journeys between two databases converge', async () => {
+test('two databases converge in each of 24 rounds of random deliveries', async () => {
   let state = 22
   const below = (n: number) => (state = (state * 48271) % 2147483647) % n
   const written = new Map<string, string>()
@@ -113,7 +113,7 @@ test('two dozen journeys between two databases converge', async () => {
   }
 })
 
-test('new keys on both sides break nothing', async () => {
+test('packages still open after both zones rotate their keys', async () => {
   const [a, b] = [newKeys(), newKeys()]
   const turned = (keys: typeof a) =>
     new Secrets({ ...keys, sign: { ...keys.sign, 2: newKey() }, package: { ...keys.package, 2: newKey() } })
@@ -121,7 +121,7 @@ test('new keys on both sides break nothing', async () => {
   expect(await open('intranet', turned(b), cardOf('extranet', new Secrets(a)), file)).toMatchObject({ letter })
 })
 
-test('nothing leaves before another person has approved it, nor from below the top', async () => {
+test("a package needs a second person's approval, and only officers at the top can handle it", async () => {
   await say('c', 'x')
   const params = { packageId: randomUUID() }
   await here.maker.call(op.makePackage, { params, body: {} })
@@ -134,7 +134,7 @@ test('nothing leaves before another person has approved it, nor from below the t
   expect(kept.get('c')).toBe('x')
 })
 
-test('what is not released is neither sent nor taken', async () => {
+test('data that is not on the export allowlist is rejected on sending and on import', async () => {
   const { services } = inner.app
   await expect(inner.inside((ctx) => send(ctx, services, { ...words, from: 'intranet' }, randomUUID(), 'x'))).rejects.toThrow('released')
   const items = [{ stream: 'notice', key: randomUUID(), value: { title: 'x', birthday: 'y' } }]
@@ -142,7 +142,7 @@ test('what is not released is neither sent nor taken', async () => {
   expect(await bring(file, here)).toEqual(['TAKEN', 'NOT_RELEASED'])
 })
 
-test('what got into the outbox past `send` is dropped at packing, and the rest is shown whole', async () => {
+test('disallowed rows inserted directly into the outbox are dropped at packing, and the rest is shown in full', async () => {
   const [key, { secrets }] = [randomUUID(), inner.app.services]
   const rows = [
     { stream: 'notice', key, value: { title: 'x' } },
@@ -158,13 +158,13 @@ test('what got into the outbox past `send` is dropped at packing, and the rest i
   const { waiting, journal, keptBack } = await there.maker.call(op.getExchange)
   expect([waiting, journal[0]?.code, keptBack]).toMatchObject([[], 'NOT_RELEASED', [{ key }]])
   expect.soft(await tasksOf(there.maker)).toEqual(['exchange.kept'])
-  // Nobody makes it vanish alone: the other officer sees it, and lets it wait again.
+  // One officer cannot suppress an item: the other sees it and can queue it again.
   await there.maker.call(op.putBack, { body: { stream: 'notice', key } })
   expect(await there.maker.call(op.getExchange)).toMatchObject({ waiting: [{ count: 1 }], keptBack: [] })
   await inner.inside((ctx) => ctx.query(sql`delete from exchange.outgoing`))
 })
 
-test('each step is on 今天 of whoever can take it', async () => {
+test('each step appears on 今天 of the officers who can take it', async () => {
   const today = async () => [await tasksOf(here.maker), await tasksOf(here.approver)]
   await say('f', 'x')
   expect(await today()).toEqual([['exchange.make'], ['exchange.make']])
@@ -186,7 +186,7 @@ test('each step is on 今天 of whoever can take it', async () => {
   expect([await tasksOf(there.maker), await tasksOf(there.approver)]).toEqual([[], ['exchange.pair']])
 })
 
-test('through a folder: half a file waits, junk is named, and a refused item blocks nothing', async () => {
+test('folder import waits for a partial file, logs an invalid file, and continues past a rejected item', async () => {
   const folder = join(outer.dataDir, 'diode')
   mkdirSync(folder)
   writeFileSync(join(folder, 'half.yglx'), 'yigongli exchange 1\n')
@@ -206,11 +206,11 @@ test('through a folder: half a file waits, junk is named, and a refused item blo
   expect(await tasksOf(there.maker)).toEqual(['exchange.refused'])
 })
 
-/** As whoever has the keys of the extranet can write it. */
+/** Builds a package as an attacker with the extranet's keys could. */
 const forged = (stamp: number, more: Partial<Letter>, secrets = outer.app.services.secrets) =>
   seal('extranet', secrets, cardOf('intranet', inner.app.services.secrets), { ...mark, stamp }, { ...letter, ...more })
 
-test('contents go once no backup of the other zone can lack them; asked for even so, that is said', async () => {
+test("contents are purged once all of the other zone's backups have them, and a later request reports EMPTIED", async () => {
   await say('i', 'erased since')
   const params = { packageId: await approved(here) }
   const older = (column: string, days: number) =>
@@ -242,7 +242,7 @@ test('contents go once no backup of the other zone can lack them; asked for even
   expect([await receipt(), await bring(await file())]).toEqual([['RECEIPT', 'THEY_WERE_RESTORED', 'ASKED', 'EMPTIED'], ['TAKEN']])
 })
 
-test('rosters, of which there are thousands, are packed and entered last', async () => {
+test('rosters are packed after other items', async () => {
   const roster = { stream: 'roster', key: randomUUID(), valueSealed: outer.app.services.secrets.seal('null') }
   await outer.inside((ctx) => ctx.query(insert('exchange.outgoing', roster)))
   await say('j', 'x')
@@ -251,7 +251,7 @@ test('rosters, of which there are thousands, are packed and entered last', async
   await bring(await download(outer, here.maker, params.packageId))
 })
 
-test('a notice leaves without what its approver cannot see, and not at all once it is taken back', async () => {
+test('invisible characters are removed from a notice, and a package with a withdrawn notice cannot be approved', async () => {
   const [id, { services }, params] = [randomUUID(), inner.app, { packageId: randomUUID() }]
   const notice = { id, organisationId: id, title: '公示', text: '李\u200B明\u{E0041}\uFE01', fromOn: '2026-03-02', untilOn: '2026-03-09' }
   await inner.inside((ctx) => release(ctx, services, notice))
@@ -263,7 +263,7 @@ test('a notice leaves without what its approver cannot see, and not at all once 
   await there.approver.call(op.unpackPackage, { params, body: { keptBack: [] } })
 })
 
-test('a signed file that the database does not take keeps no other waiting in the folder', async () => {
+test('a signed file with an invalid payload does not block other files in the folder', async () => {
   const folder = join(outer.dataDir, 'poisoned')
   mkdirSync(folder)
   const item = { stream: 'words', key: 'g', value: 'x' }
@@ -275,7 +275,7 @@ test('a signed file that the database does not take keeps no other waiting in th
   expect([readdirSync(folder), kept.get('g')]).toEqual([['seen'], 'good'])
 })
 
-test('a disc from before the pairing brings no stolen key back', async () => {
+test('a package made before re-pairing cannot restore a stolen key', async () => {
   const [keys, second] = [newKeys(), newKey()]
   const card = cardOf('extranet', new Secrets({ ...keys, sign: { 2: second } }))
   const stamp = (await inner.inside(async (ctx) => ctx.now.getTime())) + 1
@@ -286,7 +286,7 @@ test('a disc from before the pairing brings no stolen key back', async () => {
   expect((await there.maker.call(op.getExchange)).pairedWith).toBe(fingerprintOf(card))
 })
 
-test('stamps from the end of time stop nothing that leaves, and pairing again undoes them', async () => {
+test('far-future timestamps do not block outgoing files, and re-pairing clears them', async () => {
   await pair(outer, inner)
   const end = Number.MAX_SAFE_INTEGER
   await bring(

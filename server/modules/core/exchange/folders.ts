@@ -1,4 +1,7 @@
-/** The way through a diode: what is approved is put into EXCHANGE_OUT, and what lies in EXCHANGE_IN is imported and moved to `seen` below it. */
+/**
+ * Transport through a data diode. Writes approved packages to EXCHANGE_OUT. Imports the files in EXCHANGE_IN and moves them to its
+ * subfolder `seen`.
+ */
 import { lstat, mkdir, readdir, readFile, rename, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { mostBytes } from '#contract/core/exchange'
@@ -9,7 +12,7 @@ import { writePackage, writeReceipt, type Written } from './outbound.ts'
 import { keepLink, lockLink } from './pairing.ts'
 import { isPaired } from './streams.ts'
 
-/** A file that is not whole may still be being written, until it has not changed for so long. */
+/** An incomplete file may still be arriving, so it is skipped until it has been unchanged for this long. */
 const restMilliseconds = 60_000
 const audited = { county: '000000', subjectId: null, rows: 1 }
 
@@ -19,7 +22,7 @@ async function readFolder(within: RunInTransaction, services: Services, folder: 
     const path = join(folder, name)
     const stat = await lstat(path).catch(() => undefined)
     if (name.startsWith('.') || stat?.isFile() !== true) continue
-    // One that cannot be read is named like any junk, and keeps no other waiting.
+    // Treat an unreadable file as an invalid one, so that it is logged and blocks no others.
     const file = stat.size > mostBytes ? Buffer.alloc(0) : await readFile(path).catch(() => Buffer.alloc(0))
     if (typeof look(file) === 'string' && Date.now() - stat.mtimeMs < restMilliseconds) continue
     try {
@@ -29,13 +32,13 @@ async function readFolder(within: RunInTransaction, services: Services, folder: 
       })
       await rename(path, join(folder, 'seen', name))
     } catch (error) {
-      // It is tried again in a minute; the others, and what is to leave, do not wait for it.
+      // The file is retried in a minute. Other imports and exports continue.
       services.log.error({ error }, 'a file of EXCHANGE_IN could not be imported')
     }
   }
 }
 
-/** Beside, and then into place: nobody reads half of it. */
+/** Writes a temporary file and renames it, so that readers never see a partial file. */
 async function lay(folder: string, { name, bytes }: Written): Promise<void> {
   await writeFile(join(folder, `.${name}`), bytes, { flush: true })
   await rename(join(folder, `.${name}`), join(folder, name))
@@ -51,7 +54,7 @@ async function fillFolder(within: RunInTransaction, services: Services, folder: 
       await lay(folder, await writePackage(ctx, services, id))
       ctx.audit({ operation: 'exchange.getPackageFile', ...audited, subjectId: id })
     }).catch((error: unknown) => {
-      // It stays on 今天, and its download says why.
+      // The package stays on 今天, and downloading it shows the error.
       if (!(error instanceof DomainError)) throw error
     })
   }

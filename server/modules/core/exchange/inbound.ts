@@ -1,4 +1,4 @@
-/** What arrives: a file is judged and its items are put by in one transaction; a job then enters them one by one, as the system. */
+/** Imports packages. One transaction verifies the file and stages its items. A job then applies the items one by one, as the system. */
 import {
   addJob,
   type Context,
@@ -18,7 +18,7 @@ import { keepLink, listHeld, lockLink, note, peerOf } from './pairing.ts'
 import { arrive, type Finding, hear, hearCode, type Known, type Mark, mayLeave, newerOf } from './protocol.ts'
 import { isBulk, streamsHook } from './streams.ts'
 
-/** What was refused may have waited for what has come now. */
+/** Queues the rejected items again, because they may depend on data that has just arrived. */
 export async function retry(ctx: Context): Promise<void> {
   await ctx.query(sql`update exchange.incoming set waits = true where refusal is not null`)
   await addJob(ctx, 'exchange.enterItems', {}, { key: 'exchange.enterItems' })
@@ -44,7 +44,10 @@ async function putBy(ctx: Context, { zone, secrets }: Services, mark: Mark, { co
   return allowed.length < items.length ? [{ code: 'NOT_RELEASED', numbers: [items.length - allowed.length] }] : []
 }
 
-/** What is asked for is to leave again. @returns all that is to be said */
+/**
+ * Stores the peer's acknowledgements and marks the requested packages for resending.
+ * @returns all findings
+ */
 async function keepKnown(ctx: Context, services: Services, { known, findings }: { known: Known; findings: Finding[] }): Promise<Finding[]> {
   await keepLink(ctx, { heard: known.heard, typed: known.typed, reach: known.reach })
   const asked = findings.flatMap(({ code, numbers }) => (code === 'ASKED' ? numbers : []))
@@ -52,10 +55,10 @@ async function keepKnown(ctx: Context, services: Services, { known, findings }: 
   return [...findings, ...(await emptyConfirmed(ctx, services, known))]
 }
 
-/** How far a receipt can put this zone's clock forward: ten years, in milliseconds. */
+/** The furthest that a receipt can advance this zone's logical clock: ten years, in milliseconds. */
 const mostAhead = 3653 * 86_400_000
 
-/** A fault is an answer like any other, so that it stays in the journal. */
+/** Imports a package or receipt file. A faulty file gives a finding instead of an error, so that its journal entry is committed. */
 export async function take(ctx: Context, services: Services, file: Buffer) {
   const link = await lockLink(ctx)
   const opened = await open(services.zone, services.secrets, peerOf(link), file)
@@ -69,12 +72,13 @@ export async function take(ctx: Context, services: Services, file: Buffer) {
   const heard = hear(link, await listSent(ctx), letter.receipt)
   if (heard !== undefined) {
     findings.push(...(await keepKnown(ctx, services, heard)))
-    // A key that is known has signed for those that are new. An old disc brings no old key back.
+    // Accept the new keys, which a known key has signed. Only a newer receipt gets here, so an old file cannot restore an old key.
     await keepLink(ctx, { peer: from, clock: Math.max(link.clock, Math.min(heard.known.reach, ctx.now.getTime() + mostAhead)) })
   }
   return note(ctx, findings)
 }
 
+/** Processes a typed receipt code, which confirms its package and all earlier ones. */
 export async function takeCode(ctx: Context, services: Services, typed: string) {
   const link = await lockLink(ctx)
   const code = typed.normalize('NFKC').toUpperCase().replaceAll(/[\s-]/g, '').replaceAll('O', '0').replaceAll(/[IL]/g, '1')
@@ -140,7 +144,7 @@ export const enterItems = (services: Services): Job => ({
       } catch (error) {
         const { item } = tried
         if (item === undefined) throw error
-        if (!(error instanceof DomainError)) services.log.error({ error, stream: item.stream }, 'an item of a package could not be entered')
+        if (!(error instanceof DomainError)) services.log.error({ error, stream: item.stream }, 'failed to apply an imported item')
         await within((ctx) => settle(ctx, item, error instanceof DomainError ? error.sentence : unexpected))
       }
       if (tried.item === undefined) return undefined

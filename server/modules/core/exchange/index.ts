@@ -1,4 +1,7 @@
-/** The exchange between the two zones. It carries streams: notices out, the tree and the roster in, and those of other modules. README.md. */
+/**
+ * Data exchange between the extranet and the intranet. Carries notices out of the intranet, the organisation tree and rosters into it, and
+ * other modules' streams. See README.md.
+ */
 import { findings } from '#contract/core/exchange'
 import type { Module } from '#platform'
 import { enterItems } from './inbound.ts'
@@ -20,12 +23,17 @@ export const exchange: Module = {
   name: 'exchange',
   tables: [
     { table: 'exchange.link', placement: 'local', open: 'public keys and stamps' },
-    { table: 'exchange.outgoing', placement: 'local', open: 'sealed; written by whoever acts', sealed: [{ column: 'value_sealed' }] },
-    { table: 'exchange.package', placement: 'local', open: 'sealed; of all counties', sealed: [{ column: 'letter_sealed' }] },
+    {
+      table: 'exchange.outgoing',
+      placement: 'local',
+      open: 'encrypted; written in the transaction of any caller',
+      sealed: [{ column: 'value_sealed' }],
+    },
+    { table: 'exchange.package', placement: 'local', open: 'encrypted; covers all counties', sealed: [{ column: 'letter_sealed' }] },
     { table: 'exchange.held', placement: 'local', open: 'no persons' },
-    { table: 'exchange.incoming', placement: 'local', open: 'sealed; of all counties', sealed: [{ column: 'value_sealed' }] },
+    { table: 'exchange.incoming', placement: 'local', open: 'encrypted; covers all counties', sealed: [{ column: 'value_sealed' }] },
     { table: 'exchange.journal', placement: 'local', open: 'no persons', values: { code: findings } },
-    { table: 'exchange.notice', placement: 'reference', master: 'intranet', open: 'released for everybody to read' },
+    { table: 'exchange.notice', placement: 'reference', master: 'intranet', open: 'released to the public' },
     { table: 'exchange.notice_shown', placement: 'reference', master: 'extranet', open: 'no persons' },
     { table: 'exchange.roster_due', placement: 'local', open: 'no persons' },
   ],

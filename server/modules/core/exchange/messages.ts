@@ -1,4 +1,4 @@
-/** Each finding as a sentence: what happened, and what to do. */
+/** The user-facing message for each finding: what happened, and what to do. */
 import type { LocalizedText } from '#platform'
 import type { Finding } from './protocol.ts'
 

@@ -1,6 +1,6 @@
 /**
- * 公示: a text that the intranet releases for everybody to read outside, and the way back of the days on which it really stands there.
- * A package may come late. The notice then begins on the day it arrives and loses none of its working days.
+ * Public notices (公示). The intranet releases a text for publication on the extranet, which reports back the actual publication dates. If
+ * the package arrives late, the notice starts on the day of arrival and keeps its full number of working days.
  */
 import { z } from 'zod'
 import { Day, Id, line } from '#contract/schemas'
@@ -9,7 +9,7 @@ import { type Context, defineHook, hashOf, put, type Services, sql, validationEr
 import { addDays, addWorkingDays, dayOf, daysFrom, tooPersonal } from '#rules'
 import { send, type Stream } from './streams.ts'
 
-/** Source: own decision; the longest notice that the rules ask for stands a month. */
+/** Source: own decision. The longest notice period that the rules require is a month. */
 const mostDays = 366
 
 const Notice = z
@@ -36,7 +36,7 @@ const contentHashOf = ({ organisationId, title, text, fromOn, untilOn }: Notice)
 const keep = (ctx: Context, table: string, id: string, row: object | null) =>
   ctx.query(row === null ? sql`delete from ${sql.table(table)} where id = ${id}` : put(table, ['id'], { id, ...row }))
 
-/** The days on which it stands when it arrives today: no fewer days, and no fewer working days. */
+/** Returns the publication period of a notice that arrives today. It has at least as many days and working days as planned. */
 function daysOnArrival({ fromOn, untilOn }: Days, today: string, county: string): Days {
   if (today <= fromOn) return { fromOn, untilOn }
   let last = today
@@ -66,7 +66,7 @@ export const notices: Stream<Notice> = {
   words: { zh: '公示', en: 'Public notices' },
   from: 'intranet',
   schema: Notice,
-  // Whoever lets it leave reads all that leaves.
+  // The approver must see the full text that leaves the intranet.
   line: ({ title, text, fromOn, untilOn }) => `${title}（${fromOn} 至 ${untilOn}）\n${text}`,
   async receive(ctx, services, id, notice) {
     const contentHash = notice && contentHashOf(notice)
@@ -79,12 +79,13 @@ export const notices: Stream<Notice> = {
   },
 }
 
-/** Whoever approves it could not read these, so they could carry anything out. */
+/** Removes invisible characters, which could carry hidden data past the approver. */
 const visible = (text: string) => text.replaceAll(/\p{Default_Ignorable_Code_Point}/gu, '')
 
 /**
- * Releases a notice, or another wording of one: it leaves with the next package that a person approves.
- * @throws DomainError INVALID at `body.title`, `body.text` or `body.untilOn`: an identity number, a mobile number, a birthday, days that cannot be
+ * Releases a new or corrected notice. It leaves with the next approved package.
+ * @throws DomainError INVALID at `body.title`, `body.text` or `body.untilOn`, for an identity number, a mobile number, a date of birth or
+ * an invalid period
  */
 export async function release(ctx: Context, services: Services, { id, ...given }: Notice & { id: string }): Promise<void> {
   const { data: notice, error } = Notice.safeParse({ ...given, title: visible(given.title), text: visible(given.text) })
@@ -97,20 +98,23 @@ export async function release(ctx: Context, services: Services, { id, ...given }
   await send(ctx, services, notices, id, notice)
 }
 
-/** Takes a notice back: it is gone outside when the next package has arrived. */
+/** Withdraws a notice. It disappears from the extranet when the next package arrives. */
 export async function withdrawNotice(ctx: Context, services: Services, id: string): Promise<void> {
   if (await ctx.find(sql`delete from exchange.notice where id = ${id} returning id`)) await send(ctx, services, notices, id, null)
 }
 
 const withDays = sql`exchange.notice n join exchange.notice_shown s on s.id = n.id and s.content_hash = n.content_hash`
 
-/** The days on which the present wording really stands outside; undefined until a package from there has said so, and no less than was released. */
+/**
+ * Finds the actual publication period of the notice's current text. Undefined until the extranet reports a period that starts and ends no
+ * earlier than the released one.
+ */
 export const shownSince = (ctx: Context, id: string): Promise<Days | undefined> =>
   ctx.find(
     sql<Days>`select s.from_on, s.until_on from ${withDays} where n.id = ${id} and s.from_on >= n.from_on and s.until_on >= n.until_on`,
   )
 
-/** SQL: the notices that stand today, as a relation (id, county, organisation_id, title, text, from_on, until_on). */
+/** SQL: the notices that are public today, as a relation (id, county, organisation_id, title, text, from_on, until_on). */
 export const standingNotices = sql`(
   select n.id, o.county, n.organisation_id, n.title, n.text, s.from_on, s.until_on
   from ${withDays} join organisations.organisation o on o.id = n.organisation_id where platform.today() between s.from_on and s.until_on)`

@@ -1,4 +1,4 @@
-/** What leaves: packed by one person, read and approved by another, and written as a file as often as it is needed. */
+/** Exports packages. One person creates a package and another reviews and approves it. Its file can then be written any number of times. */
 import { randomInt } from 'node:crypto'
 import { addJob, domainError, type Context, DomainError, insert, type Node, type Services, sql } from '#platform'
 import type { Emptied } from './retention.ts'
@@ -7,7 +7,7 @@ import { findLink, isMine, lockLink, makeReceipt, note, peerOf } from './pairing
 import { type Item, type Mark, markAfter, mayLeave } from './protocol.ts'
 import { isBulk, lineOf, portionBytes, wordsOf } from './streams.ts'
 
-/** Items in a package: out of the intranet no more than a person reads. */
+/** The maximum items per package. The intranet's limit is low, because the approver must read every item. */
 const mostItems = { extranet: 2000, intranet: 200 }
 const samples = 5
 
@@ -16,11 +16,11 @@ const newCode = () => Array.from({ length: 8 }, () => '0123456789ABCDEFGHJKMNPQR
 
 type Which = Pick<Item, 'stream' | 'key'>
 
-/** SQL: is the row one of these? */
+/** SQL: true if the row is one of these items. */
 export const isAmong = (items: readonly Which[]) =>
   sql`(stream, key) in (select * from unnest(${items.map(({ stream }) => stream)}::text[], ${items.map(({ key }) => key)}::text[]))`
 
-/** SQL: does this row of `exchange.outgoing` go into the next package? */
+/** SQL: true if this row of `exchange.outgoing` is queued for the next package. */
 export const waits = sql`package_id is null and kept_by is null`
 
 export const listSent = (ctx: Context) =>
@@ -35,7 +35,7 @@ async function pack(ctx: Context, { zone, secrets }: Services, node: Node, id: s
   const link = await lockLink(ctx)
   peerOf(link)
   if ((await ctx.find(sql`select from exchange.package where id = ${id}`)) !== undefined) return
-  // Sizes are added up before any value is fetched. Locked, so that a newer value waits again instead of counting as packed.
+  // Sum the sizes before fetching any value. Lock the rows, so that a concurrent update is queued again and not marked as packed.
   const rows = await ctx.query(sql<Which & { valueSealed: Buffer }>`
     with first as (
       select stream, key, turn, octet_length(value_sealed) as size from exchange.outgoing where ${waits}
@@ -124,6 +124,7 @@ export async function approve(ctx: Context, { zone, secrets }: Services, node: N
   ctx.happened('exchange.package.approved', node, id)
 }
 
+/** Discards an unapproved package and all later ones. Their items are queued again, except those in `keptBack`, which are withheld. */
 export async function unpack(ctx: Context, node: Node, id: string, keptBack: readonly Which[]): Promise<void> {
   await lockLink(ctx)
   const one = await ctx.find(sql<{ number: number; by: string | null }>`
@@ -139,7 +140,7 @@ export async function unpack(ctx: Context, node: Node, id: string, keptBack: rea
   ctx.happened('exchange.package.unpacked', node, id, { rows })
 }
 
-/** What was kept back waits again, and leaves when two people have packed and approved it. */
+/** Queues a withheld item again. It still needs one person to pack it and another to approve it. */
 export async function putBack(ctx: Context, node: Node, which: Which): Promise<void> {
   if (await ctx.find(sql`update exchange.outgoing set kept_by = null where kept_by is not null and ${isAmong([which])} returning key`))
     ctx.happened('exchange.item.restored', node, node.id)
@@ -150,7 +151,7 @@ export interface Written {
   bytes: Buffer
 }
 
-/** Sealed anew each time, under the keys of the day. */
+/** Builds an approved package's file. It is encrypted on each call, with the current keys. */
 export async function writePackage(ctx: Context, { zone, secrets }: Services, id: string): Promise<Written> {
   const one = await getPackage(ctx, id)
   if (!one.isApproved) throw domainError('NOT_APPROVED', '这个包还没有批准，不能带出。', 'The package is not approved and cannot leave.')
@@ -166,7 +167,7 @@ export async function writePackage(ctx: Context, { zone, secrets }: Services, id
   return { name: nameOf(zone, one), bytes }
 }
 
-/** A receipt holds stamps and one count, so nobody need approve it. */
+/** Builds a receipt file. It contains only timestamps and one count, so it needs no approval. */
 export async function writeReceipt(ctx: Context, { zone, secrets }: Services): Promise<Written> {
   const link = await lockLink(ctx)
   const receipt = await makeReceipt(ctx, link)

@@ -1,4 +1,7 @@
-/** What this zone knows of the other, and how they are paired: one person enters its card, another types the fingerprint that is shown over there. */
+/**
+ * This zone's state about the other zone, and pairing: one person uploads the other zone's key card, and a second types the fingerprint
+ * displayed there.
+ */
 import { domainError, type Context, insert, isOneOf, type Node, put, type Services, sql, validationError } from '#platform'
 import { type Card, fingerprintOf, readCard } from './envelope.ts'
 import { type Finding, type Known, type Mark, nextStamp, type Receipt, runsOf } from './protocol.ts'
@@ -17,7 +20,7 @@ const columns = sql`peer, offered, offered_by, offered_by_name, clock, heard, ty
 
 export const findLink = (ctx: Context): Promise<Link | undefined> => ctx.find(sql<Link>`select ${columns} from exchange.link`)
 
-/** Packages are made, approved and imported one at a time. */
+/** Locks the link row, so that packages are created, approved and imported one at a time. */
 export const lockLink = (ctx: Context): Promise<Link> =>
   ctx.get(sql<Link>`insert into exchange.link default values on conflict (is_it) do update set is_it = true returning ${columns}`)
 
@@ -34,14 +37,20 @@ export const listHeld = (ctx: Context) =>
 export const countRefused = async (ctx: Context): Promise<number> =>
   (await ctx.get(sql<{ count: number }>`select count(*)::int as count from exchange.incoming where refusal is not null`)).count
 
-/** What is here now, under a new stamp. @param link locked */
+/**
+ * Builds a receipt for the packages received so far, with a new timestamp.
+ * @param link must be locked
+ */
 export async function makeReceipt(ctx: Context, link: Link): Promise<Receipt> {
   const stamp = nextStamp(link.clock, ctx.now.getTime())
   await keepLink(ctx, { clock: stamp })
   return { stamp, runs: runsOf(await listHeld(ctx)), refused: await countRefused(ctx) }
 }
 
-/** Writes findings into the journal. @returns them with their sentences */
+/**
+ * Writes findings to the journal.
+ * @returns the findings with their messages
+ */
 export async function note(ctx: Context, findings: readonly Finding[]) {
   await ctx.query(
     insert(
@@ -52,7 +61,7 @@ export async function note(ctx: Context, findings: readonly Finding[]) {
   return findings.map((finding) => ({ code: finding.code, sentence: sentenceOf(finding) }))
 }
 
-/** SQL: is the caller the person of this account, by whatever account of theirs? */
+/** SQL: true if this account belongs to the same person as the caller's account. */
 export const isMine = (ctx: Context, account: ReturnType<typeof sql>) =>
   sql<boolean>`exists (select from platform.account a where a.id = ${ctx.account.id} and ${isOneOf({ accounts: sql`array[${account}]` })})`
 
@@ -79,7 +88,10 @@ export async function offer(ctx: Context, { zone, secrets }: Services, node: Nod
   ctx.happened('exchange.card.offered', node, node.id)
 }
 
-/** Whoever had the old keys may have said anything: no stamp from the future counts on, and no disc of before brings its keys back. */
+/**
+ * Resets the link on re-pairing, because the old keys may have been stolen. Discards future timestamps, and prevents earlier files from
+ * restoring their keys.
+ */
 async function beginAnew(ctx: Context, { heard, reach }: Link): Promise<void> {
   const now = ctx.now.getTime()
   await ctx.query(sql`delete from exchange.held where stamp > ${now}`)

@@ -5,8 +5,8 @@ import * as core from './protocol.ts'
 const histories = Number(process.env['HISTORIES'] ?? 60)
 const unheard: core.Known = { heard: null, typed: null, reach: 0 }
 
-/** The first of the 10,000 of `npm run bench:discs`. */
-test('random histories of discs: both zones converge, nothing unreleased leaves, each fault is named', async () => {
+/** Runs the first few of the 10,000 simulations in `npm run bench:discs`. */
+test('in random simulations both zones converge, only allowlisted data leaves, and each fault is identified', async () => {
   const happened = await journeys(histories)
   if (histories > 60) console.table(happened)
   expect(Object.keys(happened).toSorted().join(' ')).toBe(
@@ -14,7 +14,7 @@ test('random histories of discs: both zones converge, nothing unreleased leaves,
   )
 }, 3_600_000)
 
-test('a zone that was restored from a backup is noticed on both sides', () => {
+test('both zones detect that one was restored from a backup', () => {
   const first = core.markAfter(undefined, 10)
   const [second, again] = [core.markAfter(first, 20), core.markAfter(first, 30)]
   const both = { stamp: 1, runs: core.runsOf([first, second]), refused: 0 }
@@ -27,6 +27,6 @@ test('a zone that was restored from a backup is noticed on both sides', () => {
   ])
 })
 
-test('a number out of all measure names a thousand missing packages, and no more', () => {
+test('a huge package number reports at most 1,000 missing packages', () => {
   expect(core.standingOf([{ number: 100_000, stamp: 2, previous: 1 }]).missing.length).toBe(1000)
 })

@@ -1,7 +1,8 @@
 /**
- * The protocol, without database, keys or clock. A package is known by its stamp, the sender's time in milliseconds, and names the stamp of the one before
- * it. Numbers are for people: a zone that is restored from a backup counts the same numbers again, and never the same stamps.
- * Nothing waits for a package that is missing: of each key the value with the latest stamp holds, in whatever order they come.
+ * The exchange protocol as pure functions, without database, keys or clock. A package is identified by its stamp (the sender's time in
+ * milliseconds) and includes the previous package's stamp. Package numbers are for people: a zone restored from a backup reuses numbers,
+ * but never stamps.
+ * A missing package blocks nothing. For each key the value with the latest stamp wins, in any order of arrival.
  */
 import type { findings, Zone } from '#contract/core/exchange'
 import { released } from './exportAllowlist.ts'
@@ -9,28 +10,28 @@ import { released } from './exportAllowlist.ts'
 export interface Item {
   stream: string
   key: string
-  /** Null: it is gone. */
+  /** Null means deleted. */
   value: unknown
 }
 
 export interface Mark {
   number: number
   stamp: number
-  /** Stamp of the package before it; 0 for the first. */
+  /** The previous package's stamp, or 0 for the first package. */
   previous: number
 }
 
-/** What a zone holds at `stamp`: the first and last stamp of each unbroken run of packages, and how many items it could not enter. */
+/** What a zone had received at `stamp`: the first and last stamp of each unbroken run of packages, and the number of rejected items. */
 export interface Receipt {
   stamp: number
   runs: [number, number][]
   refused: number
 }
 
-/** What a sender knows of the other side. */
+/** The acknowledgements that a sender has received. `heard` is the latest receipt. */
 export interface Known {
   heard: Receipt | null
-  /** The package up to which a typed code has confirmed all, until a newer receipt comes. */
+  /** The stamp up to which a typed receipt code has confirmed all packages. A newer receipt clears it. */
   typed: number | null
   /** The latest stamp that was ever confirmed. */
   reach: number
@@ -51,12 +52,12 @@ function fieldsOf(value: unknown, path = ''): string[] {
   return Object.entries(value).flatMap(([name, one]) => {
     const inner = path === '' ? name : `${path}.${name}`
     const fields = fieldsOf(one, inner)
-    // The name of an empty field could say something too.
+    // Even the name of an empty field could leak information.
     return fields.length === 0 ? [inner] : fields
   })
 }
 
-/** May this item leave that zone? */
+/** Checks whether the item may leave the given zone. Only the intranet restricts exports. */
 export function mayLeave(from: Zone, { stream, key, value }: Item): boolean {
   if (from === 'extranet') return true
   const fields = Object.hasOwn(released, stream) ? released[stream] : undefined
@@ -64,17 +65,17 @@ export function mayLeave(from: Zone, { stream, key, value }: Item): boolean {
   return value === null || fieldsOf(value).every((field) => fields.includes(field))
 }
 
-/** What was seen on the outside of a file (envelope.ts). */
+/** The results of checking a file before decryption (envelope.ts). */
 export interface Seen {
   isWhole: boolean
-  /** Its signatures fit the keys that it names. */
+  /** The signatures match the keys in the manifest. */
   isSigned: boolean
   signer: 'us' | 'them' | 'stranger'
   from: Zone
   isForUs: boolean
 }
 
-/** Why a file is not opened in this zone; undefined when it may be. */
+/** Returns the reason to reject a file in this zone, or undefined if it may be decrypted. */
 export function faultOf(zone: Zone, { isWhole, isSigned, signer, from, isForUs }: Seen): Finding['code'] | undefined {
   if (!isWhole) return 'DAMAGED'
   if (!isSigned) return 'FORGED'
@@ -91,10 +92,13 @@ export const markAfter = (last: Mark | undefined, stamp: number): Mark => ({
   previous: last?.stamp ?? 0,
 })
 
-/** Missing packages that are named, the earliest first: the number of a package is the other zone's word. */
+/** Limits the missing packages reported (earliest first), because package numbers from the other zone are untrusted. */
 const mostMissing = 1000
 
-/** The sender's present history as far as it is here: the newest number, those missing before it, and the last package before the first gap. */
+/**
+ * Summarises the packages received from the sender's current history: the newest number, the missing numbers, and the last package before
+ * the first gap.
+ */
 export function standingOf<M extends Mark>(held: readonly M[]): { newest: number; missing: number[]; whole: M | undefined } {
   const byNumber = Map.groupBy(held, ({ number }) => number)
   const newest = newestOf(held)
@@ -112,7 +116,7 @@ export function standingOf<M extends Mark>(held: readonly M[]): { newest: number
   return { newest: newest?.number ?? 0, missing: missing.slice(-mostMissing).toReversed(), whole }
 }
 
-/** What is to be said of a genuine package. Unless it is here `TWICE`, it is to be taken. */
+/** Returns the findings for a verified package. The caller should import it unless the finding is `TWICE`. */
 export function arrive(held: readonly Mark[], mark: Mark): Finding[] {
   if (held.some(({ stamp }) => stamp === mark.stamp)) return found('TWICE', [mark.number])
   const isFork = held.some(({ number, stamp }) => (stamp < mark.stamp ? number >= mark.number : number <= mark.number))
@@ -123,7 +127,10 @@ export function arrive(held: readonly Mark[], mark: Mark): Finding[] {
   ]
 }
 
-/** The items that nothing later has overtaken. @param stampOf of the package from which a key has its present value */
+/**
+ * Keeps the items that no later package has superseded.
+ * @param stampOf returns the stamp of a key's current value
+ */
 export const newerOf = (items: readonly Item[], stamp: number, stampOf: (item: Item) => number | undefined): Item[] =>
   items.filter((item) => (stampOf(item) ?? 0) < stamp)
 
@@ -136,7 +143,7 @@ export function runsOf(held: readonly Mark[]): Receipt['runs'] {
 
 const holds = (receipt: Receipt | null, { stamp }: Mark) => receipt?.runs.some(([first, last]) => first <= stamp && stamp <= last) === true
 
-/** Of a package that was approved: has it arrived, or is it missed? Undefined while it may be on its way. */
+/** Returns whether an approved package has arrived (`CONFIRMED`) or is missing (`ASKED`). Undefined while it may be in transit. */
 export function fateOf({ heard, typed, reach }: Known, mark: Mark): 'CONFIRMED' | 'ASKED' | undefined {
   if (typed === null ? holds(heard, mark) : mark.stamp <= typed) return 'CONFIRMED'
   return mark.stamp <= reach ? 'ASKED' : undefined
@@ -144,7 +151,7 @@ export function fateOf({ heard, typed, reach }: Known, mark: Mark): 'CONFIRMED' 
 
 const askedOf = (known: Known, sent: readonly Mark[]) => found('ASKED', numbersOf(sent.filter((mark) => fateOf(known, mark) === 'ASKED')))
 
-/** A receipt has come. Undefined when it is no newer than the last: it says nothing. */
+/** Applies a receipt. Returns undefined if it is not newer than the previous one. */
 export function hear(before: Known, sent: readonly Mark[], receipt: Receipt): { known: Known; findings: Finding[] } | undefined {
   if (receipt.stamp <= (before.heard?.stamp ?? 0)) return undefined
   const lasts = receipt.runs.map(([, last]) => last)
@@ -158,7 +165,7 @@ export function hear(before: Known, sent: readonly Mark[], receipt: Receipt): { 
   return { known, findings }
 }
 
-/** The code of this package was typed: the other side shows it only while it holds all up to it. */
+/** Applies a package's typed receipt code. The other zone displays that code only when it has all packages up to this one. */
 export function hearCode(before: Known, sent: readonly Mark[], { number, stamp }: Mark): { known: Known; findings: Finding[] } {
   const known = { ...before, typed: stamp, reach: Math.max(before.reach, stamp) }
   return { known, findings: [...found('RECEIPT', [number]), ...askedOf(known, sent)] }

@@ -1,6 +1,7 @@
 /**
- * A package holds people's data, so its items are kept no longer than they can be asked for. A receipt alone does not end that: the other zone may be
- * restored from a backup of before. One that is made `backupDays` after the first does, since by then all those backups are gone.
+ * Packages contain personal data, so their items are stored only while the other zone may request them again. One receipt is not enough,
+ * because that zone may be restored from an older backup. Items are purged after a receipt made `backupDays` later than the first, when all
+ * older backups have expired.
  */
 import { type Context, type Services, sql } from '#platform'
 import { digestOf, type Letter } from './envelope.ts'
@@ -9,7 +10,7 @@ import { fateOf, type Finding, type Known, type Mark } from './protocol.ts'
 /** Days for which backups are kept, in either zone (docs/operations.md). */
 export const backupDays = 35
 
-/** What stays on record of the items. */
+/** The summary that remains after the items are purged. */
 export interface Emptied {
   digest: string
   parts: { stream: string; count: number }[]
@@ -26,7 +27,10 @@ async function empty(ctx: Context, { secrets }: Services, number: number): Promi
     where number = ${number}`)
 }
 
-/** After a receipt or a code. @returns a finding for what is asked for although it is empty */
+/**
+ * Purges expired packages. Call after a receipt or a receipt code.
+ * @returns a finding if the other zone requests packages that are already purged
+ */
 export async function emptyConfirmed(ctx: Context, services: Services, known: Known): Promise<Finding[]> {
   const sent = await ctx.query(sql<Mark & { isEmpty: boolean }>`
     select number, stamp, previous, emptied is not null as is_empty from exchange.package where approved_by_name is not null order by number`)
@@ -34,7 +38,7 @@ export async function emptyConfirmed(ctx: Context, services: Services, known: Kn
   await ctx.query(sql`
     update exchange.package set confirmed_at = case when confirmed_at is null then ${ctx.now}::timestamptz end
     where (confirmed_at is null) = (number = any(${confirmed}::int[]))`)
-  // A receipt speaks of the moment at which it was made, however long it was on its way.
+  // Use the time at which the receipt was made, however long it was in transit.
   const saidAt = Math.min(ctx.now.getTime(), known.typed === null ? (known.heard?.stamp ?? 0) : Infinity)
   const due = await ctx.query(sql<{ number: number }>`
     select number from exchange.package where emptied is null and confirmed_at < ${new Date(saidAt - backupDays * 86_400_000)}`)

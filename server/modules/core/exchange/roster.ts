@@ -1,6 +1,6 @@
 /**
- * The tree of organisations and the roster go into the intranet: one value for each organisation, with those who are its members. All of them are sent
- * once, in portions; from then on each goes again when something happened to it.
+ * Replicates the organisation tree and rosters to the intranet, as one item per organisation with its members. All are sent once, in
+ * batches. After that an organisation is sent again when it changes.
  */
 import { z } from 'zod'
 import type { Zone } from '#contract/core/exchange'
@@ -14,7 +14,10 @@ import { isPaired, send, type Stream } from './streams.ts'
 
 const Roster = OrganisationCopy.extend({ members: z.array(MemberCopy) })
 
-/** Posts of the intranet hang on the tree. So no organisation takes the path of another, the top stays what it is, and none with a post ends, or comes under others or into another county. */
+/**
+ * Rejects tree changes that would alter the scope of intranet posts. An organisation cannot take another's path, and the top cannot change.
+ * An organisation with a post cannot be dissolved, or move to another superior or county.
+ */
 async function mustFit(ctx: Context, id: string, copy: z.output<typeof OrganisationCopy>): Promise<void> {
   const known = await ctx.find(sql<Pick<Node, 'parentId' | 'path' | 'kind' | 'county'>>`
     select parent_id, path, kind, county from organisations.organisation where id = ${id}`)
@@ -44,7 +47,7 @@ export const rosters: Stream<z.output<typeof Roster>> = {
   line: ({ name, members, dissolvedOn }) =>
     dissolvedOn !== null ? `${name}（已撤销）` : members.length === 0 ? name : `${name}：${members.length} 名党员`,
   async receive(ctx, { secrets, forget }, id, value) {
-    // Organisations end, and are never deleted.
+    // Organisations are dissolved, never deleted.
     if (value === null) return
     const { members, ...copy } = value
     await mustFit(ctx, id, copy)
@@ -54,17 +57,20 @@ export const rosters: Stream<z.output<typeof Roster>> = {
   },
 }
 
-/** These organisations are to be sent. @param which a condition on `o` */
+/**
+ * Queues organisations for sending.
+ * @param which a condition on `o`
+ */
 async function markDue(ctx: Context, which: ReturnType<typeof sql>): Promise<void> {
   await ctx.query(sql`
     insert into exchange.roster_due select o.id from organisations.organisation o where ${which}
     on conflict (organisation_id) do update set organisation_id = excluded.organisation_id`)
 }
 
-/** Everything is sent anew: when the zones have been paired, and by `npm run rebuild -- exchange.followRosters`. */
+/** Queues all organisations. Runs after pairing, and on `npm run rebuild -- exchange.followRosters`. */
 const sendWholeTree = (ctx: Context): Promise<void> => markDue(ctx, sql`true`)
 
-/** For the demo of both, which has the other's keys at hand. Real zones are paired by two people each. */
+/** Pairs the zones of the demo, which has both sets of keys. In production, pairing needs two people in each zone. */
 export async function pairDemo(ctx: Context, other: Zone, itsSecrets: Secrets): Promise<void> {
   if (await isPaired(ctx)) return
   await keepLink(ctx, { peer: cardOf(other, itsSecrets) })
@@ -87,7 +93,7 @@ export const followRosters: Projection = {
       await markDue(ctx, sql`o.path = any(${[...new Set(registered.flatMap(({ path }) => superiorPaths(path)))]}::text[])`)
     for (const { type, path, data } of events) {
       if (!/\.(created|moved|merged|split|dissolved)$/.test(type)) continue
-      // Superiors count what is below them, and what is below goes where its superior goes.
+      // Also send the ancestors, whose counts change, and the descendants, which move with their superior.
       const paths = [path, data.oldPath, data.newPath, data.intoPath].filter((one) => typeof one === 'string')
       await markDue(ctx, sql`o.path = any(${paths.flatMap(superiorPaths)}::text[])`)
       for (const one of paths) await markDue(ctx, new Scope(one).covers(sql`o.path`))
@@ -97,7 +103,7 @@ export const followRosters: Projection = {
   refills: true,
 }
 
-/** Organisations in one transaction. */
+/** Organisations per transaction. */
 const portion = 100
 
 export const sendRosters = (services: Services): Job => ({

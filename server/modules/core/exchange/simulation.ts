@@ -1,6 +1,7 @@
 /**
- * For protocol.test.ts and `npm run bench:discs`: a random history of discs between two zones, both ways, with real keys and real files. Each zone keeps in
- * memory what the server keeps in tables, and asks the functions that the server asks. The model knows only which numbers have arrived and what was last written.
+ * Simulates random package deliveries in both directions between two zones, with real keys and files. Used by protocol.test.ts and `npm run
+ * bench:discs`. Each zone keeps its state in memory and calls the server's protocol functions. The reference model tracks only the numbers
+ * that arrived and the last value written.
  */
 import assert from 'node:assert/strict'
 import type { Zone } from '#contract/core/exchange'
@@ -43,7 +44,7 @@ const sideOf = (keys: typeof outer) => ({
 type Side = ReturnType<typeof sideOf>
 type Count = (what: string) => void
 
-/** A package, or without items a receipt. */
+/** Creates a package, or a receipt if `items` is omitted. */
 async function write(from: Side, to: Side, now: number, items?: core.Item[]): Promise<Disc> {
   const stamp = (from.clock = core.nextStamp(from.clock, now))
   const letter = { code: '', receipt: { stamp, runs: core.runsOf(from.held), refused: 0 }, items: items ?? [] }
@@ -55,10 +56,10 @@ async function write(from: Side, to: Side, now: number, items?: core.Item[]): Pr
 
 async function deliver(from: Side, to: Side, { file, number }: Disc, count: Count): Promise<void> {
   const opened = await open(to.zone, to.secrets, from.card, file)
-  assert('mark' in opened, 'a sound file is opened')
+  assert('mark' in opened, 'a valid file is decoded')
   const { mark, letter } = opened
-  assert(!JSON.stringify(letter).includes(secret), 'nothing leaves that is not released')
-  assert(!file.includes('"title"'), 'nothing can be read on the disc')
+  assert(!JSON.stringify(letter).includes(secret), 'only allowlisted data leaves')
+  assert(!file.includes('"title"'), 'the file contains no plaintext')
   const { arrived } = to.model
   if (number > 0) {
     const said = core.arrive(to.held, mark)
@@ -84,7 +85,10 @@ async function deliver(from: Side, to: Side, { file, number }: Disc, count: Coun
   for (const one of to.sent) assert(core.fateOf(to.known, one) !== 'CONFIRMED' || from.model.arrived.has(one.number))
 }
 
-/** Something befalls a disc. @returns what it must be called, and what the zone that got it said */
+/**
+ * Applies a random fault to a file.
+ * @returns the expected fault code, and the result in the receiving zone
+ */
 async function befall(from: Side, to: Side, disc: Disc, below: (n: number) => number) {
   const { file, letter } = disc
   const read = (bytes: Buffer) => open(to.zone, to.secrets, from.card, bytes)
@@ -97,7 +101,7 @@ async function befall(from: Side, to: Side, disc: Disc, below: (n: number) => nu
     case 0:
       return { name: 'DAMAGED', said: await read(file.subarray(0, 30 + below(file.length - 30))) }
     case 1: {
-      // Somebody gives it another number, or turns a bit of the manifest or the letter, and then mends the sum.
+      // An attacker changes the number, or flips a bit of the manifest or payload, and then fixes the checksum.
       const [first, last] = [file.indexOf('\n') + 1, file.lastIndexOf('\n', -67)]
       const renumbered = Buffer.from(file.toString().replace('"number":', '"number":1'))
       const altered = (below(2) === 0 ? renumbered : turned(first + below(last - first))).subarray(0, -65)
@@ -115,7 +119,11 @@ async function befall(from: Side, to: Side, disc: Disc, below: (n: number) => nu
   }
 }
 
-/** @param count told of each fault that was named, and of each item that was `KEPT_INSIDE` @throws AssertionError */
+/**
+ * Runs one simulation.
+ * @param count called for each finding, and with `KEPT_INSIDE` for each blocked item
+ * @throws AssertionError
+ */
 async function journey(seed: number, count: Count): Promise<void> {
   let state = seed * 7919
   const below = (n: number) => (state = (state * 48271) % 2147483647) % n
@@ -132,7 +140,7 @@ async function journey(seed: number, count: Count): Promise<void> {
       const items = tried.filter((each) => core.mayLeave(from.zone, each))
       if (items.length < tried.length) count('KEPT_INSIDE')
       from.model.written.set(item.key, item.value)
-      // Clocks go back too.
+      // The clock may also go backwards.
       await write(from, to, below(500), items)
     } else if (what < 9) await deliver(from, to, disc, count)
     else if (what < 11) {
@@ -142,7 +150,7 @@ async function journey(seed: number, count: Count): Promise<void> {
     } else await write(from, to, below(500))
   }
 
-  // What was never delivered is lost. A receipt each way, then again whatever it does not confirm.
+  // Undelivered packages are lost. Send a receipt in each direction, then resend the packages that it does not confirm.
   for (const [from, to] of ways) {
     await deliver(to, from, await write(to, from, 0), count)
     const { arrived } = to.model
@@ -155,12 +163,15 @@ async function journey(seed: number, count: Count): Promise<void> {
   }
 }
 
-/** Lives `many` histories, the same each time. @returns how often each thing happened */
+/**
+ * Runs `many` deterministic simulations.
+ * @returns the count of each outcome
+ */
 export async function journeys(many: number): Promise<Record<string, number>> {
   const counts: Record<string, number> = {}
   for (const seed of upTo(many))
     await journey(seed, (what) => void (counts[what] = (counts[what] ?? 0) + 1)).catch((cause: unknown) => {
-      throw new Error(`history ${seed}: ${String(cause)}`, { cause })
+      throw new Error(`simulation ${seed}: ${String(cause)}`, { cause })
     })
   return counts
 }

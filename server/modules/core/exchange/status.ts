@@ -1,4 +1,4 @@
-/** How the exchange stands, for its page and for 今天. */
+/** The status of the exchange, for its page and for the tasks on 今天. */
 import type { getExchange } from '#contract/core/exchange'
 import type { ReturnsOf } from '#contract/operation'
 import { holds, isAgency } from '#contract/roles'
@@ -14,7 +14,10 @@ import { lineOf, wordsOf } from './streams.ts'
 
 type Exchange = ReturnsOf<typeof getExchange>
 
-/** Packages hold what belongs to every county, so they are handled at the top of the tree only. One whose superior is still on its way is not. */
+/**
+ * Checks whether a node is the top organisation, which alone handles packages because they contain every county's data. A node whose
+ * superior has not been imported yet is not the top.
+ */
 export const isAtTop = (node: Pick<Node, 'parentId' | 'path' | 'kind'>): boolean =>
   node.parentId === null && superiorPaths(node.path).length === 0 && !isAgency(node)
 
@@ -72,7 +75,7 @@ export async function exchangeOf(ctx: Context, { zone, secrets }: Services): Pro
   }
 }
 
-/** What is counted, as a title and the word on its button. */
+/** The title and button label of each task. `#` is replaced by the count. */
 const todo = {
   pair: ['核对对方的指纹，完成配对', 'Compare the fingerprint of the other zone', '去核对', 'Compare'],
   approve: ['# 个交换包等您审批', 'Packages to approve: #', '去审批', 'Read'],
@@ -94,7 +97,7 @@ export const exchangeTasks: TasksOf = async (ctx) => {
     pair: Number(link.offered !== null && !(await hasOffered(ctx))),
     approve: packages.filter((one) => one.state === 'MADE' && !one.isMine).length,
     carry: packages.filter(({ state }) => state === 'APPROVED' || state === 'ASKED').length,
-    // Nobody asks for the last package: the other zone does not know of it.
+    // The other zone cannot request a lost last package, because it does not know that it exists.
     silent: packages.filter(({ state, madeAt }) => state === 'LEFT' && daysFrom(dayOf(new Date(madeAt)), dayOf(ctx.now)) >= 7).length,
     ...(await ctx.get(sql<{ make: number; kept: number }>`
       select count(*) filter (where ${waits})::int as make, count(kept_by)::int as kept from exchange.outgoing`)),

@@ -1,4 +1,4 @@
-/** What other modules use: a stream is one kind of thing that crosses, from the zone that is its master. */
+/** The API for other modules. A stream is one type of key-value data, replicated from its master zone to the other zone. */
 import type { z } from 'zod'
 import type { Zone } from '#contract/core/exchange'
 import { type Context, defineHook, DomainError, put, type LocalizedText, type Services, sql } from '#platform'
@@ -7,13 +7,13 @@ import { mayLeave } from './protocol.ts'
 export interface Stream<T> {
   name: string
   words: LocalizedText
-  /** The master zone. A stream from the intranet must stand in exportAllowlist.ts. */
+  /** The master zone. A stream from the intranet must be listed in exportAllowlist.ts. */
   from: Zone
-  /** Strict. Asked when a value is sent and when it arrives. */
+  /** A strict schema, checked on sending and on arrival. */
   schema: z.ZodType<T>
-  /** For the summary that a person approves. */
+  /** Formats a value for the summary that the approver reads. */
   line(value: T): string
-  /** As the system, in a transaction of its own. What it throws refuses this item alone, which is tried again after every import. */
+  /** Applies a value as the system, in its own transaction. An error rejects only this item, which is retried after every import. */
   receive(ctx: Context, services: Services, key: string, value: T | null): Promise<void>
 }
 
@@ -22,7 +22,7 @@ export const streamsHook = defineHook<Stream<unknown>>('exchange.streams')
 
 export const wordsOf = (ctx: Context, name: string): LocalizedText => ctx.hooks.find(streamsHook, name)?.words ?? { zh: name, en: name }
 
-/** Null for a deletion; empty for what this zone cannot read. */
+/** Formats an item for display. Returns null for a deletion, and an empty string for a value that this zone cannot parse. */
 export function lineOf(ctx: Context, name: string, value: unknown): string | null {
   if (value === null) return null
   const stream = ctx.hooks.find(streamsHook, name)
@@ -30,18 +30,18 @@ export function lineOf(ctx: Context, name: string, value: unknown): string | nul
   return stream !== undefined && parsed?.success === true ? stream.line(parsed.data) : ''
 }
 
-/** SQL: rosters come by the hundred thousand and nobody waits for a single one, so they are packed and entered last. */
+/** SQL: true for rosters. They are packed and applied last, because there can be hundreds of thousands and none is urgent. */
 export const isBulk = sql`stream = 'roster'`
 
-/** Bytes of one value, and those after which a package takes no more. */
+/** The maximum size of one value. A package also takes no more items once it reaches this size. */
 export const portionBytes = 4 * 1024 * 1024
 
 export const isPaired = async (ctx: Context): Promise<boolean> =>
   (await ctx.find(sql`select from exchange.link where peer is not null`)) !== undefined
 
 /**
- * In the transaction of the act: this key has this value from now on, or with null none. It waits for the next package.
- * @throws Error when it may not leave this zone
+ * Queues a key's new value for the next package, in the caller's transaction. A null value deletes the key.
+ * @throws Error if the value may not leave this zone
  */
 export async function send<T>(
   ctx: Context,

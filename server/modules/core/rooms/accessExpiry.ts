@@ -1,10 +1,10 @@
-/** Sound and picture outlast the request that let them in, so whoever is in a room is asked about again each minute. */
+/** A media connection outlives the request that authorised it, so every participant's access is rechecked each minute. */
 import { type Context, DomainError, onBehalfOf, type Job, type Services } from '#platform'
 import { revokeAll } from './invitations.ts'
 import { inRoom, type Room } from './room.ts'
 import { getSeat, partOf } from './seats.ts'
 
-/** Are they still signed in, and does the record of the room still name them? A host whom it names no more takes the links along. */
+/** Checks that a participant is still signed in and still allowed in the room. If a host is no longer allowed, revokes all invitations. */
 async function mayStay(ctx: Context, services: Services, room: Room, seatId: string, sessionId: string): Promise<boolean> {
   const account = await services.identity.ofSession(ctx, sessionId)
   if (account === undefined) return false

@@ -1,4 +1,4 @@
-/** What is done in a room: writing, recording by consent, removing somebody, ending it. */
+/** Actions in a room: chat messages, recording with consent, removing a participant, and ending the room. */
 import { domainError, type Context, deleteFiles, insert, sql } from '#platform'
 import { alignAfter, type Engine } from './engine.ts'
 import { stopRinging } from './rings.ts'
@@ -12,7 +12,10 @@ export async function write(ctx: Context, room: Room, seat: Seat, id: string, te
 
 const askAnew = (ctx: Context, room: Room) => ctx.query(sql`update rooms.seat set consents = null where ${of(room)}`)
 
-/** A yes ends with its recording. A no stands until the next, and silence was one: or a host would stop it, take the picture, and begin again. */
+/**
+ * Clears consents when a recording ends, but keeps refusals until the next one, and treats no reply as a refusal. Otherwise a host could
+ * stop recording, take a snapshot, and start again.
+ */
 const keepRefusals = (ctx: Context, room: Room) =>
   ctx.query(sql`update rooms.seat set consents = nullif(consents is true, true) where ${of(room)}`)
 
@@ -20,7 +23,7 @@ const setConsent = (ctx: Context, room: Room, seat: Seat, consents: boolean) =>
   ctx.query(sql`
     update rooms.seat set consents = ${consents}, consented_at = coalesce(consented_at, ${consents ? ctx.now : null}) where ${of(room)} and id = ${seat.id}`)
 
-/** Each recording asks everybody anew; the host who begins it has consented by that. */
+/** Starts or stops recording. Each recording needs new consent from everyone. The host who starts it consents implicitly. */
 export async function setRecording(ctx: Context, engine: Engine, room: Room, host: Seat, on: boolean): Promise<void> {
   if (on === (room.recordingSince !== null)) return
   await ctx.query(
@@ -64,7 +67,10 @@ export async function consent(ctx: Context, engine: Engine, room: Room, seat: Se
   await alignAfter(ctx, engine, room)
 }
 
-/** With both seats of that person. A guest's link ends with it, and its seats in which nobody sits, or they would come back under another name. */
+/**
+ * Removes or readmits a person, in both their participant and watcher seats. Removing a guest also ends their invitation and its unused
+ * seats, so that they cannot return under another name.
+ */
 export async function setRemoved(ctx: Context, engine: Engine, room: Room, host: Seat, otherId: string, removed: boolean): Promise<void> {
   const other = await getSeat(ctx, room, otherId)
   if (other.removed === removed) return
@@ -82,7 +88,7 @@ export async function setRemoved(ctx: Context, engine: Engine, room: Room, host:
   await alignAfter(ctx, engine, room)
 }
 
-/** Everybody leaves; recording, ringing and invitations end, and the documents that were shown are deleted. */
+/** Ends the room: disconnects everyone, stops recording and ringing, and deletes invitations and shared documents. */
 export async function close(ctx: Context, engine: Engine, room: Room): Promise<void> {
   if (room.endedAt !== null) return
   await ctx.query(sql`

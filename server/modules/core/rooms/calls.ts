@@ -1,4 +1,4 @@
-/** Calling a place, or who is on duty there: who may call whom, and for whom it rings (ADR 0040). */
+/** Video calls to an organisation, an agency or its duty staff: who may call whom, and which accounts ring (ADR 0040). */
 import type { BodyOf } from '#contract/operation'
 import { reaches } from '#contract/roles'
 import { callers, type putCall } from '#contract/core/rooms'
@@ -19,10 +19,10 @@ import {
 import { ringInto } from './rings.ts'
 import { findRoom, happened, inRoom, of, openRoom, type RoomKind } from './room.ts'
 
-/** Calls of one person: in an hour, and to one place in ten minutes. */
+/** Rate limits per caller, as [calls, seconds]: in total, and to one node. */
 const most = { inAll: [40, 3600], toOne: [5, 600] } as const
 
-/** Whatever is below, the place directly above, and in both trees whatever lies in one's own county, prefecture or province. */
+/** A post may call nodes in its scope, its direct superior, and any organisation or agency in its own county, prefecture or province. */
 const mayCall = (post: Post, place: Node): boolean =>
   reaches(post, place) || post.node.parentId === place.id || place.county.startsWith(post.node.county.replace(/(00){1,2}$/, ''))
 
@@ -33,7 +33,7 @@ const outOfReach = () =>
     'Video calls are made in an office: to places below, the one directly above, and those of your own area. Change post, or telephone.',
   )
 
-/** Those of these people whose name stands in the shift. */
+/** Returns those of the accounts whose names are on the shift. */
 async function onDuty(ctx: Context, place: Node, shiftId: string, accountIds: readonly string[]) {
   const people = await ctx.query(
     sql<{ id: string; name: string }>`select id, name from platform.account where id = any(${accountIds}::uuid[])`,
@@ -76,7 +76,7 @@ export async function call(ctx: Context, services: Services, callId: string, { o
   return { roomId: id }
 }
 
-/** A call is of whoever made it, who hosts; those for whom it rang take part. Each while they are in office. */
+/** The caller hosts a call, and the users who were rung take part. Each has access only while holding a post that allows calls. */
 export const ofCalls: RoomKind = {
   async partOf(ctx, room) {
     const offices = ctx.account.posts.filter(({ role }) => callers.includes(role))

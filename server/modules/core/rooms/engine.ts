@@ -1,4 +1,7 @@
-/** Between the tables and the video engine: what the tables say holds, and the engine is brought into line with it; what the engine saw is written down. */
+/**
+ * Connects the database to the video engine. The tables are the source of truth: the engine is synchronised to them, and its events are
+ * stored in them.
+ */
 import { createReadStream } from 'node:fs'
 import {
   addJob,
@@ -18,13 +21,13 @@ import { findRoom, inRoom, keyOf, of, type Room } from './room.ts'
 
 export type Engine = Pick<Services, 'video' | 'pool' | 'log'>
 
-/** Pages read the room again when they hear this. */
+/** Clients reload the room when they receive this message. */
 const news = { changed: true }
 
-/** The work on each room that is under way: the later reading must reach the engine later. */
+/** The running sync of each room. Syncs are chained, so that newer state reaches the engine last. */
 const aligning = new Map<string, Promise<void>>()
 
-/** Tells the engine whether the room is open, who is out and who is recorded. */
+/** Tells the engine whether the room is open, which seats are removed, and which are recorded. */
 export function align({ video, pool }: Engine, id: string): Promise<void> {
   const work = async () => {
     const { room, seats } = await transact(pool, (outer) =>
@@ -50,15 +53,20 @@ export function align({ video, pool }: Engine, id: string): Promise<void> {
 
 const alignAndTell = (engine: Engine, id: string) => align(engine, id).then(() => engine.video.send(id, news))
 
-/** After the commit, those in the room read it again. */
+/** Tells the room's clients to reload, after the commit. */
 export function tellRoom(ctx: Context, { video, log }: Engine, { id }: Room): void {
-  ctx.after(() => void video.send(id, news).catch((error: unknown) => log.warn({ error }, 'a room was not told')))
+  ctx.after(() => void video.send(id, news).catch((error: unknown) => log.warn({ error }, 'failed to notify room')))
 }
 
-/** After the commit the engine follows: at once, and by a job too, since a withdrawn consent must hold though this process dies. */
+/**
+ * Synchronises the engine right after the commit, and again in a job, because a withdrawn consent must take effect even if this process
+ * dies.
+ */
 export async function alignAfter(ctx: Context, engine: Engine, { id }: Room): Promise<void> {
   await addJob(ctx, 'rooms.align', { id }, { key: `rooms.align:${id}` })
-  ctx.after(() => void alignAndTell(engine, id).catch((error: unknown) => engine.log.warn({ error }, 'a room is left to its job')))
+  ctx.after(
+    () => void alignAndTell(engine, id).catch((error: unknown) => engine.log.warn({ error }, 'failed to sync room; the job will retry')),
+  )
 }
 
 export const alignJob = (engine: Engine): Job => ({ name: 'rooms.align', steps: (_within, { id }) => alignAndTell(engine, String(id)) })
@@ -69,7 +77,7 @@ interface Sitter {
   consentedAt: string | null
 }
 
-/** Writes down who came and went, and keeps what was recorded. Each may be heard twice. */
+/** Stores the engine's join, leave and recording events. An event may be delivered twice. */
 export async function hear(services: Services, event: VideoEvent): Promise<void> {
   if (!isId(event.room) || !isId(event.person)) return
   const within: RunInTransaction = (work) => transact(services.pool, work)
@@ -89,13 +97,13 @@ export async function hear(services: Services, event: VideoEvent): Promise<void>
           ? sql`${insert('rooms.span', { ...span, cameAt: event.at })} on conflict do nothing`
           : put('rooms.span', ['county', 'roomId', 'id'], { ...span, cameAt: event.joinedAt, wentAt: event.at }),
       )
-      // Whoever made a call has closed the page without hanging up.
+      // The caller closed the page without hanging up.
       if (event.type === 'left' && event.why === 'left' && seat.accountId === room.subjectId) await stopRinging(ctx, room)
       tellRoom(ctx, services, room)
     })
     return
   }
-  if (seat.consentedAt === null) return services.log.error({ room: room.id }, 'a recording without consent was thrown away')
+  if (seat.consentedAt === null) return services.log.error({ room: room.id }, 'discarded a recording without consent')
   const file = await services.files.make(
     { id: event.id, name: `${event.id}.webm`, mediaType: event.mediaType },
     createReadStream(event.path),

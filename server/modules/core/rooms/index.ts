@@ -1,4 +1,7 @@
-/** Rooms 视频会议室: calls, and video for the records of later modules. Sound and picture are the engine's; who may come and what is kept is settled here. */
+/**
+ * Video rooms (视频会议室) for calls and for other modules' records. The video engine carries the media. This module controls access and
+ * retention.
+ */
 import type { Module } from '#platform'
 import { ofCalls } from './calls.ts'
 import { alignJob, hear } from './engine.ts'

@@ -1,6 +1,6 @@
 /**
- * What the module whose room it is may do with it. Nothing here asks who calls: that is settled before. A room that was never opened is empty, and
- * takes no notice. Await one before the next on the same `ctx`.
+ * The API for the module that owns a room. These functions do not check access; the calling module must. A room that was never opened reads
+ * as empty and ignores changes. Do not run two of them concurrently on one `ctx`.
  */
 import { type Context, DomainError, type LocalizedText, sql } from '#platform'
 import { close } from './actions.ts'
@@ -18,19 +18,22 @@ const ifOpened = async <T>(
   changes = false,
 ): Promise<T | undefined> => ((await findRoom(ctx, id)) === undefined ? undefined : inRoom(ctx, id, work, changes))
 
-/** Everybody who was let in, watchers too: whether they are `here` now, and their spans. For this room's own record; never add them up over rooms. */
+/**
+ * Lists everyone admitted, including watchers, with their presence (`here`) and connection times. Use this only for the room's own record;
+ * never sum the times across rooms.
+ */
 export const peopleOf = async (ctx: Context, roomId: string): Promise<InRoom[]> => (await ifOpened(ctx, roomId, peopleIn)) ?? []
 
 export interface RoomNow {
   ended: boolean
   recording: boolean
-  /** Who is there now. */
+  /** The participants who are connected now. */
   people: InRoom[]
-  /** For whom it rang, and what became of it. */
+  /** The callees and the state of each ring. */
   rung: Awaited<ReturnType<typeof rungIn>>
 }
 
-/** For a wall: each of these rooms that was ever opened, by its id. */
+/** Returns the status of each room by id, for a monitoring screen. Omits rooms that were never opened. */
 export async function roomsNow(ctx: Context, roomIds: readonly string[]): Promise<Map<string, RoomNow>> {
   const now = new Map<string, RoomNow>()
   for (const { id } of await ctx.query(sql<{ id: string }>`select id from rooms.room where id = any(${roomIds}::uuid[])`))
@@ -47,8 +50,8 @@ export async function roomsNow(ctx: Context, roomIds: readonly string[]): Promis
 }
 
 /**
- * Rings these people into an open room, in the caller's name; not again while it still rings, which is a minute. It lets nobody in.
- * @param whom who is meant, a person or a branch: when one of these accounts answers, it stops for the others
+ * Rings these accounts for a minute, in the caller's name, skipping those that are already ringing. Does not grant access.
+ * @param whom the callee's name, a person or a branch; when one account answers, the others stop ringing
  * @throws DomainError NOT_FOUND, ROOM_ENDED
  */
 export async function ring(ctx: Context, engine: Engine, roomId: string, accountIds: readonly string[], whom: string): Promise<void> {
@@ -58,7 +61,7 @@ export async function ring(ctx: Context, engine: Engine, roomId: string, account
   tellRoom(ctx, engine, room)
 }
 
-/** Says something to everybody in the room, in nobody's name. */
+/** Posts a system message in the room. */
 export async function sayInRoom(ctx: Context, engine: Engine, roomId: string, text: LocalizedText): Promise<void> {
   await ifOpened(ctx, roomId, async (part, room) => {
     await announce(part, room, text)
@@ -66,13 +69,19 @@ export async function sayInRoom(ctx: Context, engine: Engine, roomId: string, te
   })
 }
 
-/** One part for each person and stretch: the moment `m` is at `(m − startedAt) / 1000` seconds in it. Pages play it by `<RoomRecord>`. */
+/**
+ * Lists the recordings, one per person and continuous segment. The time `m` is at `(m − startedAt) / 1000` seconds in a recording.
+ * `<RoomRecord>` plays them.
+ */
 export const recordingsOf = async (ctx: Context, roomId: string) => (await ifOpened(ctx, roomId, recordingsIn)) ?? []
 
-/** Pictures taken into the evidence; each id is that of its file. */
+/** Lists the snapshots taken as evidence. Each id is also the file id. */
 export const picturesOf = async (ctx: Context, roomId: string) => (await ifOpened(ctx, roomId, picturesIn)) ?? []
 
-/** Somebody has lost the right to be there: they leave at once, and the key they hold opens nothing more. With a host go the links and their guests. */
+/**
+ * Disconnects an account that has lost access and invalidates its seat keys. For a host, also revokes all invitations and removes the
+ * guests.
+ */
 export async function putOut(ctx: Context, engine: Engine, roomId: string, accountId: string): Promise<void> {
   const work = async (part: Context, room: Room) => {
     const seats = await part.query(sql<{ part: string }>`
@@ -82,6 +91,6 @@ export async function putOut(ctx: Context, engine: Engine, roomId: string, accou
   await ifOpened(ctx, roomId, work, true)
 }
 
-/** Ends it for everybody; `openRoom` opens it again. */
+/** Ends the room for everyone. `openRoom` reopens it. */
 export const closeRoom = (ctx: Context, engine: Engine, roomId: string): Promise<void> =>
   ifOpened(ctx, roomId, (part, room) => close(part, engine, room), true)

@@ -1,4 +1,4 @@
-/** Pictures in a room: a page shown to everybody, or what a camera shows, taken into the evidence where all are told of it. */
+/** Pictures in a room: documents shared with everyone, and camera snapshots kept as evidence. Each snapshot is announced in the room. */
 import {
   domainError,
   type Context,
@@ -15,13 +15,16 @@ import { notForThisPart } from './actions.ts'
 import { announce, happened, itself, keyOf, of, type Room } from './room.ts'
 import { getSeat, isThere, type Seat } from './seats.ts'
 
-/** Of one room, of each use. */
+/** The limit per room, separately for documents and snapshots. */
 const mostPictures = 200
 
-/** One transaction at the caller's seat, in a room that is open. */
+/** Runs one transaction as the caller's seat, in an open room. */
 export type Seated = <T>(work: (ctx: Context, room: Room, seat: Seat) => Promise<T>) => Promise<T>
 
-/** Whose camera may be photographed by this seat: of somebody who is there, consents to the recording that runs, and has not refused the last. */
+/**
+ * Returns the seat to photograph. Its user must be connected, and must have consented to the running recording or, if none runs, not have
+ * refused the last one.
+ */
 async function subjectOf(ctx: Context, room: Room, seat: Seat, ofId: string): Promise<Seat> {
   if (seat.part === 'GUEST') throw notForThisPart('来宾不能拍照留证。', 'A guest takes no pictures for the evidence.')
   const subject = await getSeat(ctx, room, ofId)
@@ -39,7 +42,11 @@ async function subjectOf(ctx: Context, room: Room, seat: Seat, ofId: string): Pr
   return subject
 }
 
-/** @param given the id that the client chose @param ofId the seat whose camera it shows; undefined for a document */
+/**
+ * Stores a shared document or a snapshot.
+ * @param given the id chosen by the client
+ * @param ofId the seat whose camera it shows; undefined for a document
+ */
 export async function putPicture(
   { files }: Services,
   seated: Seated,
@@ -57,7 +64,7 @@ export async function putPicture(
     return { id, subject: ofId === undefined ? undefined : await subjectOf(ctx, room, seat, ofId) }
   }
   if ((await seated(judge)) === undefined) return
-  // As a stranger's: always a JPEG that is small enough for a weak line.
+  // Process it like an anonymous upload, which gives a JPEG small enough for a slow connection.
   const prepared = await files.prepare(sent, anonymousOwner).catch((error: unknown) => {
     if (error instanceof DomainError && error.code === 'FILE_TYPE_REFUSED') return undefined
     throw error
@@ -88,7 +95,7 @@ export async function putPicture(
   })
 }
 
-/** By whoever shows it, or a host. */
+/** Stops sharing a document. Only its uploader or a host can do so. */
 export const putAway = (ctx: Context, room: Room, seat: Seat, id: string): Promise<unknown> =>
   ctx.query(sql`
     update rooms.room set shown_id = null where ${itself(room)} and shown_id = ${id}

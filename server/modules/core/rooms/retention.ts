@@ -1,4 +1,4 @@
-/** What a room leaves: recordings and pictures, who may look at them, and their end (ROOM-KEEP). */
+/** Access to a room's recordings and snapshots, and their deletion after the retention period (ROOM-KEEP). */
 import type { z } from 'zod'
 import type { RoomRecord } from '#contract/core/rooms'
 import { type Context, DomainError, deleteFiles, type Job, type Services, sql } from '#platform'
@@ -16,7 +16,10 @@ export const picturesIn = (ctx: Context, room: Room) =>
   ctx.query(sql<Kept['pictures'][number] & Whose>`
     select id, of_account_id as "accountId", at, by_name, of_name from rooms.picture where ${of(room)} and use = 'EVIDENCE' order by at, id`)
 
-/** All of it for whom the record of the room names, and for others what shows themselves. @throws DomainError NOT_FOUND for who has nothing to do with it */
+/**
+ * Lists all recordings and snapshots for a user who may review the room, and for other users only those that show them.
+ * @throws DomainError NOT_FOUND if the user has no relation to the room
+ */
 async function keptFor(ctx: Context, room: Room) {
   const kind = ctx.hooks.find(roomKindsHook, room.kind)
   const all = (await kind?.mayReview(ctx, room)) === true
@@ -35,7 +38,7 @@ export const getRecord = (outer: Context, roomId: string): Promise<Kept> =>
     return { ...head, recordings: recordings.map(nameless), pictures: pictures.map(nameless) }
   })
 
-/** Each look is audited about the person in it, who so sees who looked. */
+/** Opens a recording or snapshot. The read is audited under the person shown, so it appears in their access log. */
 export const openKept = (outer: Context, { files }: Services, roomId: string, fileId: string) =>
   inRoom(outer, roomId, async (ctx, room) => {
     const { recordings, pictures } = await keptFor(ctx, room)
@@ -48,7 +51,7 @@ export const openKept = (outer: Context, { files }: Services, roomId: string, fi
     return files.openHeld(ctx, found.id)
   })
 
-/** Two days early: this runs once a night, and the bytes of a file go in the night after it. */
+/** Deletes expired room data two days early, because this job runs nightly and file contents are removed one night later. */
 export const forgetJob: Job = {
   name: 'rooms.forgetOld',
   cron: '10 19 * * *',
@@ -67,7 +70,9 @@ export const forgetJob: Job = {
   },
 }
 
-/** Ends what everybody has left without ending it: a call after half an hour, another room after twelve, unless nobody has been there yet. */
+/**
+ * Ends abandoned rooms: a call after 30 minutes, and another room after 12 hours if it has been used. Skips rooms with a valid invitation.
+ */
 export const tidyJob = (services: Services): Job => ({
   name: 'rooms.endLeft',
   cron: '7,37 * * * *',

@@ -1,4 +1,4 @@
-/** Ringing somebody into a room: at once where the app is open, by push where it is not, and on 今天 while they are waited for. */
+/** Signals incoming calls: live in an open app, by push notification otherwise, and as a task on 今天 while the caller waits. */
 import type { z } from 'zod'
 import type { Ring, RoomView } from '#contract/core/rooms'
 import {
@@ -17,14 +17,15 @@ import {
 import { findRoom, keyOf, mustBeOpen, of, type Room } from './room.ts'
 
 const ringSeconds = 60
-/** Whoever rang may well wait longer than it rings. */
+/** How long the task stays on 今天. The caller may wait longer than the ring lasts. */
 const waitedMinutes = 30
 
 const since = (ctx: Context, seconds: number) => new Date(ctx.now.getTime() - seconds * 1000)
 
 /**
- * Rings these people in the caller's name. It lets nobody in: that is for the record the room is of. Those for whom it rings already are left alone.
- * @param whom who is meant, as the caller reads it: a person, or a branch. When one of these accounts answers, it stops for the others.
+ * Rings these accounts in the caller's name, skipping those that are already ringing. Does not grant access; the room's owning record
+ * decides that.
+ * @param whom the callee's name as shown to the caller, a person or a branch; when one account answers, the others stop ringing
  * @throws DomainError ROOM_ENDED
  */
 export async function ringInto(ctx: Context, room: Room, accountIds: readonly string[], whom: string): Promise<void> {
@@ -49,23 +50,23 @@ export async function ringInto(ctx: Context, room: Room, accountIds: readonly st
   await addJob(ctx, 'rooms.wake', { id: room.id, people })
 }
 
-/** The caller has come: it stops for them, and for all who were rung as the same. */
+/** Marks the current user's ring as answered, and all other rings for the same callee. */
 export const answer = (ctx: Context, room: Room): Promise<unknown> =>
   ctx.query(sql`
     update rooms.ring set state = 'ANSWERED' where ${of(room)} and state <> 'ANSWERED'
       and whom in (select whom from rooms.ring where ${of(room)} and account_id = ${ctx.account.id})`)
 
-/** @returns did it ring for the caller? */
+/** @returns true if the call was ringing for the current user */
 export const decline = async (ctx: Context, room: Room): Promise<boolean> =>
   (await ctx.find(sql`
     update rooms.ring set state = 'DECLINED' where ${of(room)} and account_id = ${ctx.account.id} and state = 'RINGING' returning 1`)) !==
   undefined
 
-/** Nobody waits for those who were rung any more. */
+/** Marks all unanswered rings as missed. */
 export const stopRinging = (ctx: Context, room: Room): Promise<unknown> =>
   ctx.query(sql`update rooms.ring set state = 'MISSED' where ${of(room)} and state = 'RINGING'`)
 
-/** How it stands with each who was meant: it rings while it rings for any of them. */
+/** Lists the ring state per callee. A callee is ringing while any of its accounts is. */
 export const rungIn = (ctx: Context, room: Room): Promise<z.output<typeof RoomView>['rung']> =>
   ctx.query(sql<z.output<typeof RoomView>['rung'][number]>`
     select whom, case when bool_or(state = 'RINGING' and at > ${since(ctx, ringSeconds)}) then 'RINGING' when bool_or(state = 'ANSWERED') then 'ANSWERED'
@@ -96,7 +97,7 @@ export async function toAnswer(ctx: Context): Promise<Task[]> {
   }))
 }
 
-/** A job that runs late wakes nobody for whom it no longer rings. */
+/** Sends the push notifications. A late run skips accounts that are no longer ringing. */
 export const wakeJob = ({ digests }: Services): Job => ({
   name: 'rooms.wake',
   async steps(within, { id, people }) {
@@ -110,7 +111,7 @@ export const wakeJob = ({ digests }: Services): Job => ({
 
 const lookMilliseconds = 700
 
-/** Tells open apps for whom it rings. However many listen, a process asks the database one question, and none while nobody does. */
+/** Streams incoming calls to open apps. Each process polls with one query for all its listeners, and not at all when it has none. */
 export function bells({ pool, log }: Services): (accountId: string, channel: Channel) => void {
   const listeners = new Set<{ accountId: string; channel: Channel; told?: string }>()
   let isLooking = false
@@ -129,7 +130,7 @@ export function bells({ pool, log }: Services): (accountId: string, channel: Cha
         listener.told = now
       }
     } catch (error) {
-      log.warn({ error }, 'rings were not read')
+      log.warn({ error }, 'failed to poll incoming calls')
     }
     setTimeout(() => void look(), lookMilliseconds).unref()
   }

@@ -1,4 +1,4 @@
-/** A room, and the record it is of, which says who may enter. */
+/** Rooms and room kinds. Each room belongs to a record, such as a call or a gathering, which decides who may enter. */
 import { randomUUID } from 'node:crypto'
 import type { RoomPart } from '#contract/core/rooms'
 import { findPlaces } from '#modules/directory/agencies'
@@ -20,13 +20,13 @@ export interface Room {
 }
 
 /**
- * What the module that keeps a kind of record says of its rooms. It is asked about the signed-in person, in whatever post they happen to act: look at
- * `ctx.account.posts`, and do not count on a scope over the room's place.
+ * The access rules that a module provides for its rooms. They apply to the signed-in person, in any post: use `ctx.account.posts`, and do
+ * not assume that the current scope covers the room's organisation.
  */
 export interface RoomKind {
-  /** Undefined: they may not enter. Whoever may, may also only watch. */
+  /** Returns the user's role, or undefined if they may not enter. A user with any role may also join as a watcher. */
   partOf(ctx: Context, room: Room): Promise<Exclude<RoomPart, 'GUEST'> | undefined>
-  /** May they look at its recordings and pictures? Everybody may look at those of themselves. */
+  /** Checks whether the user may view all recordings and snapshots. Users can always view those that show them. */
   mayReview(ctx: Context, room: Room): Promise<boolean>
 }
 
@@ -40,15 +40,15 @@ const columns = sql`county, id, organisation_id, kind, subject_id, title, href, 
 export const findRoom = (ctx: Context, id: string): Promise<Room | undefined> =>
   ctx.find(sql<Room>`select ${columns} from rooms.room where id = ${id}`)
 
-/** SQL: the rows of this room, in any of its tables. */
+/** SQL: matches this room's rows in any child table. */
 export const of = ({ county, id }: Room) => sql<boolean>`county = ${county} and room_id = ${id}`
 export const keyOf = ({ county, id }: Room) => ({ county, roomId: id })
-/** SQL: the room itself. */
+/** SQL: matches this room's row in `rooms.room`. */
 export const itself = ({ county, id }: Room) => sql<boolean>`county = ${county} and id = ${id}`
 
 /**
- * Work that sees the rows of this room; whether the caller may is settled before. One after the other on one `ctx`, never side by side.
- * @param changes others who change something in it wait
+ * Runs `work` with row-level access to this room. The calling code must check the user's access. Never run two concurrently on one `ctx`.
+ * @param changes locks the room against other writers
  * @throws DomainError NOT_FOUND
  */
 export async function inRoom<T>(ctx: Context, id: string, work: (part: Context, room: Room) => Promise<T>, changes = false): Promise<T> {
@@ -57,17 +57,20 @@ export async function inRoom<T>(ctx: Context, id: string, work: (part: Context, 
 }
 
 export interface Opening {
-  /** That of its record, or made from it; no other room of any kind has it. */
+  /** The owning record's id, or one derived from it. Must be unique across all room kinds. */
   id: string
   at: Pick<Node, 'id' | 'county'>
   kind: string
   subjectId: string
   title: string
-  /** The page on which it is entered, where a ring leads. Default: the room by itself. */
+  /** The page for joining the room, which a ring links to. Defaults to the standalone room page. */
   href?: string
 }
 
-/** Opens a room; it costs nothing until somebody enters. One that is open takes the new title; one that has ended opens again, with all it had. */
+/**
+ * Creates a room, which uses no media resources until a user joins. Updates the title of an open room, and reopens an ended one with its
+ * data.
+ */
 export async function openRoom(ctx: Context, { id, at, kind, subjectId, title, href = `/rooms/${id}` }: Opening): Promise<void> {
   const before = await findRoom(ctx, id)
   if (before !== undefined && (before.kind !== kind || before.county !== at.county)) throw new DomainError('ID_TAKEN')
@@ -81,11 +84,11 @@ export function mustBeOpen({ endedAt }: Room): void {
   if (endedAt !== null) throw domainError('ROOM_ENDED', '这次视频已经结束。', 'This video room has ended.')
 }
 
-/** Says something to everybody in the room, and to who comes later. */
+/** Posts a system message for current and later participants. */
 export const announce = (ctx: Context, room: Room, text: LocalizedText): Promise<unknown> =>
   ctx.query(insert('rooms.message', { ...keyOf(room), id: randomUUID(), at: ctx.now, text }))
 
-/** Event and audit, at the place whose room it is. */
+/** Records an event and an audit row at the room's organisation. */
 export async function happened(ctx: Context, type: string, room: Room): Promise<void> {
   const [place] = await findPlaces(ctx, [room.organisationId])
   if (place === undefined) throw new DomainError('NOT_FOUND')

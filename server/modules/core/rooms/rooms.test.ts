@@ -1,4 +1,4 @@
-/** Calls and rooms through the contract, with the real engine behind them. */
+/** Tests calls and rooms through the API, with the real video engine. */
 import { randomUUID } from 'node:crypto'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -57,7 +57,7 @@ async function answered() {
   return { roomId, host, called: await enter(secretary, roomId) }
 }
 
-/** Sits down, and waits until the other one's roster says so. */
+/** Connects a participant, and waits until the other participant sees them as present. */
 async function sitSeen(sitter: Sitter, by: Sitter) {
   const sitting = await sitter.sit(origin)
   await expect.poll(async () => (await by.sees()).people.find(({ seatId }) => seatId === sitter.seatId)?.here, patience).toBe(true)
@@ -67,7 +67,7 @@ async function sitSeen(sitter: Sitter, by: Sitter) {
 afterEach(() => later(sql`update rooms.ring set state = 'MISSED' where state = 'RINGING'`))
 
 describe('a call', () => {
-  test('rings at once for all who answer for the place, and stops for all when one has answered', async () => {
+  test('rings at once for all officers of the organisation, and stops for all when one answers', async () => {
     const stop = new AbortController()
     const stream = await fetch(`${origin}/api/me/rings`, { headers: recorder.headers, signal: stop.signal })
     let heard = ''
@@ -88,7 +88,7 @@ describe('a call', () => {
     expect(await tasksOf(recorder, 'rooms.answer')).toEqual([])
   })
 
-  test('that is declined or missed is said to the caller, and leaves a notice', async () => {
+  test('that is declined or missed is reported to the caller, and the callee gets a notification', async () => {
     const { roomId, host } = await ringBranch()
     await secretary.call(rooms.declineRing, { params: { roomId } })
     expect((await host.sees()).rung).toMatchObject([{ state: 'RINGING' }])
@@ -107,7 +107,7 @@ describe('a call', () => {
     expect(await secretary.refusal(rooms.enterRoom, { params: { roomId: second.roomId }, body: {} })).toMatchObject({ code: 'ROOM_ENDED' })
   })
 
-  test('is made by an office, within its reach, once when sent twice, and not without end', async () => {
+  test("needs an officer's post and a callee in range, is idempotent, and is rate-limited", async () => {
     const refusal = (person: Person, name: string) =>
       person.refusal(rooms.putCall, { params: { callId: randomUUID() }, body: { organisationId: testApp.node(name).id } })
     expect(await refusal(outsider, '甲村党支部')).toMatchObject({ code: 'OUT_OF_REACH' })
@@ -119,12 +119,12 @@ describe('a call', () => {
     const once = asked(randomUUID())
     expect(await eager.call(rooms.putCall, once)).toEqual(await eager.call(rooms.putCall, once))
     const statuses: number[] = []
-    // Enough for two windows, should one end meanwhile.
+    // Enough calls for two rate-limit windows, in case one ends during the test.
     for (let n = 0; n < 11; n++) statuses.push((await eager.ask(rooms.putCall, asked(randomUUID()))).status)
     expect(statuses).toContain(429)
   })
 
-  test('to who is on duty rings for them alone', async () => {
+  test('to a shift rings only the staff on duty', async () => {
     const id = randomUUID()
     const clerk = await testApp.signIn('RECORDER', '甲镇党委', { name: '罗小琴' })
     const other = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '赵国华' })
@@ -137,7 +137,7 @@ describe('a call', () => {
 })
 
 describe('in a room', () => {
-  test('the roster has spans and watchers, and what was written outlives a line that drops', async () => {
+  test('the participant list includes connection times and watchers, and messages survive a reconnect', async () => {
     const { roomId, host, called } = await answered()
     const watcher = await enter(recorder, roomId, true)
     const [first, watching] = [await called.sit(origin), await watcher.sit(origin)]
@@ -163,7 +163,7 @@ describe('in a room', () => {
     expect(await called.refusal(rooms.getGrant)).toMatchObject({ code: 'ROOM_ENDED' })
   })
 
-  test('a key opens its own seat, for its owner, while they are signed in; no scope opens the rows', async () => {
+  test("a seat key works only for its seat and its signed-in owner, and a superior's scope cannot read the rows", async () => {
     const { roomId, host } = await ringBranch()
     const person = await secretary.elsewhere(testApp.app)
     const called = await enter(person, roomId)
@@ -182,7 +182,7 @@ describe('in a room', () => {
     expect(await transact(testApp.app.pool, count, { caller: above })).toEqual([])
   })
 
-  test('a guest needs only the link, is shown as a guest, reads nothing from before, and goes with the link', async () => {
+  test('a guest joins by link, is labelled as a guest, sees no earlier messages, and is removed when the link is revoked', async () => {
     const { host, called } = await answered()
     await called.says('内部的话')
     expect(await called.refusal(rooms.putInvitation, { params: { invitationId: randomUUID() }, body: {} })).toMatchObject({
@@ -208,7 +208,7 @@ describe('in a room', () => {
     })
   })
 
-  test('who is removed stays out, as a watcher too, until the host lets them in', async () => {
+  test('a removed participant cannot rejoin, even as a watcher, until the host readmits them', async () => {
     const { roomId, host, called } = await answered()
     const sitting = await called.sit(origin)
     const removal = (removed: boolean) => ({ params: { otherId: called.seatId }, body: { removed } })
@@ -222,7 +222,7 @@ describe('in a room', () => {
     await expect.poll(() => back.ending, patience).toBe('thrownOut')
   })
 
-  test('who has lost the post, or was signed out, does nothing more with the key and does not stay; the links of a host go too', async () => {
+  test('a participant who loses their post or session is disconnected, and so are the guests if a host loses their post', async () => {
     const leaving = await testApp.signIn('RECORDER', '甲村党支部', { name: '卸任的' })
     const { roomId, host } = await ringBranch()
     const lost = await secretary.elsewhere(testApp.app)
@@ -244,7 +244,7 @@ describe('in a room', () => {
     await expect.poll(out, patience).toEqual([true, true, true, true, false])
   })
 
-  test('a guest reads nothing unseen, and keeps no spare seat; a host who is put out does not come back by their own link', async () => {
+  test("a disconnected guest reads nothing new, a removed guest loses spare seats, and a removed host's links are revoked", async () => {
     const { roomId, host, called } = await answered()
     const { url } = await invite(host)
     const [guest, spare] = [await enterByLink(testApp.stranger, url, '来宾'), await enterByLink(testApp.stranger, url, '另一个')]
@@ -265,14 +265,14 @@ describe('in a room', () => {
     })
   })
 
-  test('nobody keeps a room busy without end, and a consent can be withdrawn all the same', async () => {
+  test('actions are rate-limited per seat, but withdrawing consent is not', async () => {
     const { host } = await ringBranch()
     const guest = await enterByLink(testApp.stranger, (await invite(host)).url, '来宾')
     await host.do(rooms.putRecording, { body: { on: true } })
     const yes = { body: { consents: true } }
     await guest.do(rooms.putConsent, yes)
     await guest.do(rooms.getGrant)
-    // The next minute too, should this one end meanwhile.
+    // Fill the next window too, in case this one ends during the test.
     await later(sql`
       insert into platform.attempt (kind, key, window_start, count)
       select kind, key, window_start + n * interval '1 minute', 1000 from platform.attempt, generate_series(0, 1) n
@@ -292,7 +292,7 @@ describe('in a room', () => {
       ).toBeLessThan(500)
   })
 
-  test('a page is shown to all and goes with the room; a picture for the evidence is announced and stays', async () => {
+  test('a shared document is deleted when the room ends, and a snapshot is announced and kept', async () => {
     const { roomId, host, called } = await answered()
     const page = { params: { pictureId: randomUUID() }, body: await picture() }
     await called.do(rooms.putPicture, page)
@@ -314,7 +314,7 @@ describe('in a room', () => {
 })
 
 describe('a recording', () => {
-  test('holds those who consent and nobody else: not who is silent, comes late, withdraws, or consented last time', async () => {
+  test('includes only the participants who currently consent to this recording', async () => {
     const { roomId, host, called } = await answered()
     const sitting = await host.sit(origin)
     await called.sit(origin)
@@ -342,7 +342,7 @@ describe('a recording', () => {
     await host.do(rooms.endRoom)
   })
 
-  test('is kept once, never without consent, played on record by those entitled, and gone within a year', async () => {
+  test('is stored once and only with consent, is played only by authorised users with an audit row, and expires within a year', async () => {
     const { roomId, host, called } = await answered()
     await host.do(rooms.putRecording, { body: { on: true } })
     const path = join(testApp.dataDir, 'part.webm')
@@ -372,7 +372,7 @@ describe('a recording', () => {
   })
 })
 
-test('a call that everybody has left ends by itself, and one with somebody in it does not', async () => {
+test('an abandoned call ends automatically, and an occupied one does not', async () => {
   const [left, going] = [await answered(), await answered()]
   await going.called.sit(origin)
   await expect.poll(async () => (await going.host.sees()).people.some(({ here }) => here), patience).toBe(true)
@@ -382,7 +382,7 @@ test('a call that everybody has left ends by itself, and one with somebody in it
   await going.host.do(rooms.endRoom)
 })
 
-test('a hybrid gathering: those expected find it on 今天, spans propose who was there, the recorder decides', async () => {
+test('a hybrid gathering gives attendees a task on 今天, and connection times suggest attendance for the recorder to confirm', async () => {
   const [memberId = ''] = await testApp.addMembers('甲村党支部', 2)
   const member = await testApp.signIn('MEMBER', '甲村党支部', { memberId })
   const params = { organisationId: branch(), gatheringId: randomUUID() }

@@ -26,14 +26,17 @@ import { view } from './view.ts'
 type Work<T> = (ctx: Context, room: Room, seat: Seat) => Promise<T>
 type Act<O> = (ctx: Context, room: Room, seat: Seat, call: Call<O>) => Promise<ReturnsOf<O>>
 
-/** Of one seat in a minute: everybody reads the room again after each change, and each grant is a span. */
+/** Rate limits per seat and minute. Each change makes all clients reload the room, and each grant adds a row to `rooms.span`. */
 const most = { change: 60, grant: 30 }
 
 export function routes(services: Services): RouteHandler[] {
   const { secrets } = services
   const listen = bells(services)
 
-  /** At a seat that is still theirs, in a room that is open. Of a change, the room is told. A refusal to be recorded is never one too many. */
+  /**
+   * Runs `work` at the caller's valid seat in an open room, and notifies the room of a change. Refusing to be recorded is never
+   * rate-limited.
+   */
   const seated = <T>(outer: Context, seatId: string, what: keyof typeof most | 'look' | 'refusal', work: Work<T>): Promise<T> => {
     const inOpenRoom: Work<T> = async (ctx, room, seat) => {
       mustBeOpen(room)
@@ -81,7 +84,7 @@ export function routes(services: Services): RouteHandler[] {
           Promise.resolve({ room: room.id, person: id, name, mayPublish: part !== 'WATCHER', basis: caller.account?.sessionId }),
         ),
       )
-      // Made before: somebody who is removed meanwhile is thrown out with it.
+      // Create the grant before the sync, so that a concurrent removal also invalidates it.
       const given = services.video.grant(grant)
       await align(services, grant.room)
       return { grant: given }

@@ -1,4 +1,7 @@
-/** Coming in: a seat, and its key. The key is kept nowhere; it follows from room and seat by the keys of the platform. */
+/**
+ * A seat is one participant's admission to a room. Its key is not stored: it is derived from the room and seat ids with the platform's
+ * keys.
+ */
 import { timingSafeEqual } from 'node:crypto'
 import type { z } from 'zod'
 import type { RoomPart, Seat as Given } from '#contract/core/rooms'
@@ -21,7 +24,11 @@ type Opens = 'seat' | 'invitation'
 export const secretOf = (secrets: Secrets, opens: Opens, roomId: string, id: string): string =>
   `${roomId}.${secrets.passing(`room-${opens}`, `${roomId} ${id.toLowerCase()}`).toString('base64url')}`
 
-/** The room of this seat or invitation, if the caller holds its secret. Too long to be guessed, so tries are not counted. @throws DomainError NOT_FOUND */
+/**
+ * Returns the room id of a seat or invitation, if the caller has its secret. The secret is too long to guess, so attempts are not
+ * rate-limited.
+ * @throws DomainError NOT_FOUND
+ */
 export function roomBySecret({ caller }: Context, secrets: Secrets, opens: Opens, id: string): string {
   const [roomId = ''] = (caller.secret ?? '').split('.')
   if (isId(roomId) && timingSafeEqual(hashOf(caller.secret), hashOf(secretOf(secrets, opens, roomId, id)))) return roomId
@@ -38,14 +45,17 @@ export const seatColumns = sql`id, account_id, name, part, since, consents, remo
 export const getSeat = (ctx: Context, room: Room, id: string): Promise<Seat> =>
   ctx.get(sql<Seat>`select ${seatColumns} from rooms.seat where ${of(room)} and id = ${id}`)
 
-/** SQL: is this row of `rooms.seat` in its room now? */
+/** SQL: true if this row of `rooms.seat` is connected now. */
 export const isHere = sql<boolean>`exists (
   select from rooms.span s where s.county = seat.county and s.room_id = seat.room_id and s.seat_id = seat.id and s.went_at is null)`
 
 export const isThere = async (ctx: Context, room: Room, { id }: Seat): Promise<boolean> =>
   (await ctx.find(sql`select from rooms.seat where ${of(room)} and id = ${id} and ${isHere}`)) !== undefined
 
-/** What the signed-in person is in this room now. @throws DomainError NOT_FOUND, as if there were no such room */
+/**
+ * Returns the signed-in user's current role in the room.
+ * @throws DomainError NOT_FOUND if they have none, to hide that the room exists
+ */
 export async function partOf(ctx: Context, room: Room) {
   const may = await ctx.hooks.find(roomKindsHook, room.kind)?.partOf(ctx, room)
   if (may === undefined) throw new DomainError('NOT_FOUND')
@@ -53,8 +63,8 @@ export async function partOf(ctx: Context, room: Room) {
 }
 
 /**
- * Work of whoever holds the key of this seat. That of somebody with an account serves only while they are signed in, and as the record of the room says
- * now; a guest acts as nobody, whoever is signed in on that device.
+ * Runs `work` for the holder of a seat key. An account's key works only while that account is signed in, and with its current role. A guest
+ * acts anonymously, even if a user is signed in on the device.
  */
 export function atSeat<T>(
   outer: Context,
@@ -83,7 +93,7 @@ export function mustHost({ part }: Seat): void {
   if (part !== 'HOST') throw domainError('NOT_HOST', '这件事只有主持人能做。', 'Only a host can do that.')
 }
 
-/** Seats the signed-in person as the record of the room says. The room is held, or a second seat could slip past a removal. */
+/** Gives the signed-in user a seat with their role. Locks the room, so that a second seat cannot escape a concurrent removal. */
 export function enter(outer: Context, secrets: Secrets, roomId: string, watches: boolean): Promise<z.output<typeof Given>> {
   const work = async (ctx: Context, room: Room) => {
     const may = await partOf(ctx, room)

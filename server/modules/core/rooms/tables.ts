@@ -4,12 +4,17 @@ import type { TableDefinition } from '#platform'
 const byCounty = { placement: 'distributed', by: 'county' } as const
 
 export const tables: TableDefinition[] = [
-  { table: 'rooms.room', ...byCounty, open: 'a title and a place; found before it is known who may enter' },
+  { table: 'rooms.room', ...byCounty, open: 'only a title and an organisation; read before access is checked' },
   { table: 'rooms.seat', ...byCounty, values: { part: roomParts } },
   { table: 'rooms.span', ...byCounty },
   { table: 'rooms.message', ...byCounty },
   { table: 'rooms.picture', ...byCounty, values: { use: pictureUses } },
   { table: 'rooms.recording', ...byCounty },
   { table: 'rooms.invitation', ...byCounty },
-  { table: 'rooms.ring', ...byCounty, values: { state: ringStates }, open: 'written for others, read by account, as a notice is' },
+  {
+    table: 'rooms.ring',
+    ...byCounty,
+    values: { state: ringStates },
+    open: 'written for other users and read by account, like notifications',
+  },
 ]

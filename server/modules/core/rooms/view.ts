@@ -1,4 +1,4 @@
-/** The room as those in it see it, and who is or was there for the modules whose room it is. */
+/** Builds a participant's view of a room, and the participant list for the module that owns it. */
 import type { z } from 'zod'
 import type { RoomPerson, RoomView } from '#contract/core/rooms'
 import { type Context, type Services, sql } from '#platform'
@@ -10,7 +10,7 @@ import { type Seat, seatColumns } from './seats.ts'
 type View = z.output<typeof RoomView>
 export type InRoom = z.output<typeof RoomPerson> & { accountId: string | null }
 
-/** Everybody who was let in, in that order, each with their spans in this room. */
+/** Lists everyone admitted, in order of admission, with their connection times in this room. */
 export async function peopleIn(ctx: Context, room: Room): Promise<InRoom[]> {
   const [seats, spans] = await Promise.all([
     ctx.query(sql<Seat>`select ${seatColumns} from rooms.seat where ${of(room)} order by since, id`),
@@ -40,7 +40,7 @@ export async function view(ctx: Context, services: Services, room: Room, me: Sea
     }
   const people = await peopleIn(ctx, room)
   const mine = people.find(({ seatId }) => seatId === me.id)
-  // Nobody reads along unseen: a guest who is away has what was written until they went, and their own lines.
+  // Guests must not read along invisibly. A disconnected guest sees only the messages up to when they left, and their own.
   const isAway = me.part === 'GUEST' && mine?.here !== true
   const [rung, messages, shown, invitations] = await Promise.all([
     rungIn(ctx, room),
@@ -63,7 +63,7 @@ export async function view(ctx: Context, services: Services, room: Room, me: Sea
       : [],
   ])
   const nameOf = (seatId: string | null) => people.find((person) => person.seatId === seatId)?.name ?? ''
-  // A guest learns who is there now, not who was.
+  // A guest sees only the participants who are connected now.
   const seen = me.part === 'GUEST' ? people.filter(({ here, seatId }) => here || seatId === me.id) : people
   return {
     ...head,

@@ -1,4 +1,4 @@
-/** Given the agencies of the province: whoever asks is sent to the nearest one that answers, and their heads put right what they say. */
+/** With the province's agencies seeded: lookup of the nearest responsible agency, assignment of matters, and posts at agencies. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { listAnswering, putCharge } from '#contract/directory/agencies'
@@ -34,7 +34,7 @@ afterAll(() => testApp.close())
 const answering = async (area: string, matter?: 'DISABILITY') =>
   (await testApp.stranger.call(listAnswering, { query: { area, matter } })).items.map(({ name }) => name)
 
-test('each place has who answers for a matter, the nearest first', async () => {
+test('lists the agencies responsible for a matter in an area, nearest first', async () => {
   expect(await answering(village, 'DISABILITY')).toEqual([
     '金水河村便民服务站',
     '金水河镇便民服务中心',
@@ -46,8 +46,8 @@ test('each place has who answers for a matter, the nearest first', async () => {
   expect(await answering('440000000000')).toEqual([])
 })
 
-test('the head says who answers for what', async () => {
-  // In this county 民政 looks after the disabled too.
+test('the head of a government can reassign a matter, only within its area', async () => {
+  // In this county, civil affairs (民政) also handles disability matters.
   const civil = agencyId(county, 'CIVIL_AFFAIRS')
   const charge = { params: { agencyId: agencyId(county), matter: 'DISABILITY' as const }, body: { answeredBy: civil } }
   expect((await head.call(putCharge, charge)).departments.find(({ id }) => id === civil)?.matters).toEqual(['CIVIL_AFFAIRS', 'DISABILITY'])
@@ -58,7 +58,7 @@ test('the head says who answers for what', async () => {
   expect((await head.refusal(putCharge, other)).status, 'another county').toBe(404)
 })
 
-test('posts are given at agencies as at organisations, and only those that exist there', async () => {
+test('agency posts are granted like organisation posts, and each kind accepts only its own roles', async () => {
   const security = await testApp.signIn('SECURITY_ADMIN', '省委')
   const second = await testApp.signIn('SECURITY_ADMIN', '省委')
   const [found] = (await security.call(findPlaces, { query: { q: '金水河镇便民' } })).items
@@ -79,8 +79,8 @@ test('posts are given at agencies as at organisations, and only those that exist
   expect((await head.call(me)).posts).toMatchObject([{ role: 'AGENCY_HEAD', organisationName: '金平县人民政府' }])
 })
 
-// Was: whoever stands at the top of the party's tree reached agencies too, where nothing of an organisation is on record.
-test('the party and the government reach into their own tree only', async () => {
+// Regression test: the top party organisation's scope includes the agencies' paths, but agencies have no organisation records.
+test('operations on party organisations return 404 for an agency', async () => {
   const province = await testApp.signIn('ORG_DEPARTMENT', '省委')
   const answers = await Promise.all(
     [getOrganisation, listGatherings, listDuties].map((operation) =>

@@ -7,7 +7,9 @@ type Box = readonly [west: number, east: number, south: number, north: number]
 
 const china: Box = [73, 135.5, 3, 54]
 
-/** By the first two digits of an area code. Written from general knowledge and rounded outwards; they are no survey. */
+/**
+ * Bounding boxes by the first two digits of an area code. Written from general knowledge and rounded outwards; they are not survey data.
+ */
 const provinces: Readonly<Record<string, Box>> = {
   11: [115.2, 117.7, 39.2, 41.3],
   12: [116.5, 118.3, 38.3, 40.5],
@@ -42,7 +44,7 @@ const provinces: Readonly<Record<string, Box>> = {
   65: [73.3, 96.6, 34.1, 49.4],
 }
 
-/** The rectangle that was entered for the served area, or else that around its province. */
+/** Returns the bounding box entered for the served area, or that of its province by default. */
 export async function getBounds(ctx: Context, areaCode: string): Promise<Bounds> {
   const [west, east, south, north] = provinces[areaCode.slice(0, 2)] ?? china
   const entered = await ctx.find(sql<Bounds>`select west, east, south, north from agencies.served_bounds where area_code = ${areaCode}`)

@@ -1,4 +1,6 @@
-/** Closing an agency. Matters and posts change at once; cases, bookings and registers follow the event in their own modules. */
+/**
+ * Closing an agency. Matters and posts change in the same transaction; the modules for cases, bookings and registers react to the event.
+ */
 import * as contract from '#contract/directory/agencies'
 import type { BodyOf } from '#contract/operation'
 import {
@@ -19,7 +21,7 @@ import { agencyId } from './seed.ts'
 
 type Input = BodyOf<typeof contract.closeAgency>
 
-/** The discipline office of its county: no other may read what is confided to it, and it takes over nobody's work. */
+/** The ID of the county's discipline office. No other agency may read its complaints, and it cannot be a successor. */
 const confidedIn = ({ county }: Node) => agencyId(`${county}000000`, 'DISCIPLINE')
 
 /** @throws DomainError ASK_SUPERIOR, KIND_NOT_APPLICABLE */
@@ -35,10 +37,13 @@ async function refuseClosing(ctx: Context, node: Node): Promise<void> {
     throw domainError('KIND_NOT_APPLICABLE', '它下面还有机构，请先撤销下面的。', 'There are agencies below it; close those first.')
 }
 
-/** @throws DomainError ASK_SUPERIOR, KIND_NOT_APPLICABLE, INVALID, ENDED, AGREEMENT_NEEDED */
+/**
+ * Closes an agency after a second person approves, moves its matters to the successor and ends its posts.
+ * @throws DomainError ASK_SUPERIOR, KIND_NOT_APPLICABLE, INVALID, ENDED, AGREEMENT_NEEDED
+ */
 export async function closeAgency(ctx: Context, services: Services, node: Node, input: Input): Promise<void> {
   const { id, parentId, kind, name } = node
-  // Two that name each other at one moment: the second finds its successor closed.
+  // If two agencies concurrently name each other as successor, the lock makes the second request see a closed successor.
   await advisoryLock(ctx, 'closing agencies')
   const { successorId } = await ctx.get(sql<{ successorId: string | null }>`select successor_id from agencies.agency where id = ${id}`)
   if (successorId === input.successorId) return

@@ -1,4 +1,4 @@
-/** Given two villages that merge, and two departments: what their offices had in hand goes on at the successor. */
+/** When two villages or two departments merge, the closed agency's work continues at its successor. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { closeAgency, getAgency, listAnswering, putCharge } from '#contract/directory/agencies'
@@ -52,7 +52,7 @@ async function close(by: Desk, id: string, successorId: string): Promise<void> {
   await testApp.catchUp()
 }
 
-test('nobody closes their own agency, one with others below it or the discipline office, nor hands one to a stranger', async () => {
+test("rejects closing one's own agency, an agency with children or the discipline office, and an unrelated successor", async () => {
   const refusal = async (by: Desk, id: string, successorId: string) => {
     const { code, fields } = await by.person.refusal(closeAgency, closing(id, successorId))
     return fields[0]?.path ?? code
@@ -67,7 +67,7 @@ test('nobody closes their own agency, one with others below it or the discipline
     expect(await refusal(at.mayor, agencyId(county, 'WATER'), id)).toBe('body.successorId')
 })
 
-test('the station of the other village goes on with mandates and cases; bookings are called off, and posts end', async () => {
+test('closing a station moves mandates and cases to its successor, cancels bookings and ends posts', async () => {
   const { old, next } = at
   const applicant = somebody()
   const mandate = await old.open('mandate', { applicant, matters: ['CIVIL_AFFAIRS'], until: '2026-06-01', house: '上寨9号' }, merged)
@@ -112,13 +112,13 @@ test('the station of the other village goes on with mandates and cases; bookings
   expect(await told(old.person)).toContain('已经撤销')
   expect(await told(at.deputy.person), 'nothing waits for them any more').not.toContain('请您同意')
 
-  // The successor is closed in its turn.
+  // Now close the successor too.
   await close(at.chief, next.organisationId, agencyId(town))
   expect((await answering(merged)).slice(0, 2)).toEqual([agencyId(town), agencyId(county, 'ANY')])
   await at.window.take(mandate, 'revoke')
 })
 
-test('a department’s matters and what waits there go to its successor, and its key opens nothing', async () => {
+test('closing a department moves its matters and pending cases to the successor, and disables its partner key', async () => {
   const civil = await deskAt(testApp, '马局长', county, 'CIVIL_AFFAIRS', 'AGENCY_HEAD')
   const labour = await deskAt(testApp, '周人社', county, 'LABOUR')
   const params = { agencyId: civil.organisationId, partnerId: randomUUID() }

@@ -7,7 +7,7 @@ import { assertServed, getServedArea } from './servedArea.ts'
 import { syncRegister } from './syncRegister.ts'
 
 /**
- * Adds a township or village with its service centre or station, or renames one. An office that is named after its area follows. Idempotent.
+ * Adds a township or village with its service centre or station, or renames one. An office named after the area is renamed too. Idempotent.
  * @throws DomainError INVALID
  */
 export async function putArea(ctx: Context, services: Services, top: Node, input: Parameters<typeof saveArea>[1]): Promise<void> {

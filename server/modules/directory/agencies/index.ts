@@ -1,4 +1,4 @@
-/** Agencies 办事机构: government offices and stations by area, and who answers for what where. */
+/** Agencies (办事机构): government offices and stations by area, and the matters that each is responsible for. */
 import { type Module, transact } from '#platform'
 import { routes } from './routes.ts'
 import { agencyId, fillOnce, seed } from './seed.ts'
@@ -39,7 +39,7 @@ export const agencies: Module = {
   name: 'agencies',
   tables,
   handlers: routes,
-  // An installation that is older than the agencies gets them at its next start.
+  // Creates the agencies at start-up for an installation that predates this module.
   async whileOpen({ pool }) {
     await transact(pool, fillOnce)
     return () => {}

@@ -1,9 +1,9 @@
-/** Agencies as places in the hierarchy: posts are held there as at organisations. */
+/** Agencies as hierarchy nodes, which can have posts just like organisations. A "place" here is an organisation or an agency. */
 import { isAgency } from '#contract/roles'
 import { findNodes, nameOf, superiorPaths } from '#modules/directory/organisations'
 import { type Context, opaqueArray, type Node, type RawBuilder, Scope, sql } from '#platform'
 
-/** Party organisations and government agencies: wherever posts are held. Ids that do not exist are left out. */
+/** Loads party organisations and government agencies by ID. Unknown IDs are skipped. */
 export async function findPlaces(ctx: Context, ids: readonly string[]): Promise<Node[]> {
   const organisations = await findNodes(ctx, ids)
   if (organisations.length === ids.length) return organisations
@@ -12,7 +12,7 @@ export async function findPlaces(ctx: Context, ids: readonly string[]): Promise<
   return [...organisations, ...agencies]
 }
 
-/** Who stands above an agency and is not closed, the nearest first; undefined for a party organisation, whose superiors are its own kind. */
+/** Lists an agency's open ancestors, nearest first. Returns undefined for a party organisation, whose ancestors are not agencies. */
 export async function agenciesAbove(ctx: Context, path: string): Promise<Pick<Node, 'id' | 'name' | 'path'>[] | undefined> {
   const rows = await ctx.query(sql<Pick<Node, 'id' | 'name' | 'path'>>`
     select id, name, path from agencies.agency where path = any(${opaqueArray([...superiorPaths(path), path], 'text')})
@@ -20,7 +20,7 @@ export async function agenciesAbove(ctx: Context, path: string): Promise<Pick<No
   return rows[0]?.path === path ? rows.slice(1) : undefined
 }
 
-/** Who does the work of a place: itself, or once an agency is closed its successor. */
+/** Returns the successor of a closed agency, or else the node itself. */
 export const successorOf = async (
   ctx: Context,
   place: Pick<Node, 'id' | 'name' | 'path' | 'ended'>,
@@ -30,18 +30,18 @@ export const successorOf = async (
       select s.id, s.name, s.path from agencies.agency g join agencies.agency s on s.id = g.successor_id where g.id = ${place.id}`)
     : undefined) ?? place
 
-/** SQL: an array of the id of a place, and those of the closed agencies whose work it does. */
+/** SQL: an array of the given ID and the IDs of the closed agencies that it succeeds. */
 export const andSucceeded = (id: string) =>
   sql<string[]>`(${id}::uuid || array(select g.id from agencies.agency g where g.successor_id = ${id}))`
 
-/** The path of all those to whom a place speaks: a department of a government speaks to the offices and stations below that government. */
+/** Returns the path that covers a node's audience. A department addresses all offices and stations below its government. */
 export const reachOf = (path: string): string => path.replace(/(?<=\/)d\d{1,6}\/$/, '')
 
-/** SQL: the everyday name of a party organisation or an agency. */
+/** SQL: the short name of a party organisation, or the name of an agency. */
 export const placeName = (id: RawBuilder<unknown>) =>
   sql<string>`coalesce(${nameOf(id)}, (select g.name from agencies.agency g where g.id = ${id}))`
 
-/** Places with these names in the tree of one, there and below; those that have ended are left out. */
+/** Finds active nodes by name in the subtree of an organisation or agency. */
 export async function findPlacesNamed(ctx: Context, place: Pick<Node, 'kind' | 'path'>, names: readonly string[]): Promise<Node[]> {
   const [table, name] = isAgency(place) ? [sql`agencies.agency`, sql`name`] : [sql`organisations.organisation`, sql`short_name`]
   const named = await ctx.query(sql<{ id: string }>`
@@ -53,10 +53,10 @@ export async function findPlacesNamed(ctx: Context, place: Pick<Node, 'kind' | '
   return places.filter(({ ended }) => !ended)
 }
 
-/** SQL: `id` and `county` of all places of both trees, also of those that have ended. */
+/** SQL: `id` and `county` of all organisations and agencies, including closed ones. */
 export const placesAll = sql`select id, county from organisations.organisation union all select id, county from agencies.agency`
 
-/** SQL: ids of a place and of all below it in its own tree, also of those that have ended. */
+/** SQL: the IDs of a node and its descendants in the same tree (party or agency), including closed ones. */
 export const placesWithin = (place: Pick<Node, 'kind' | 'path'>): RawBuilder<unknown> =>
   sql`select id from ${isAgency(place) ? sql`agencies.agency` : sql`organisations.organisation`} where ${new Scope(place.path).covers(sql`path`)}`
 
@@ -64,7 +64,10 @@ export const placesWithin = (place: Pick<Node, 'kind' | 'path'>): RawBuilder<unk
 export const agenciesOf = (county: string): RawBuilder<unknown> =>
   sql`select county, id as organisation_id from agencies.agency where county = ${county}`
 
-/** SQL: under whom agencies stand, as `placesOf` says it of organisations; they never move. @param among a relation of ids, undefined for all */
+/**
+ * SQL: the ancestors of agencies, in the format that `placesOf` uses for organisations. Agencies never move.
+ * @param among a relation of IDs, or undefined for all
+ */
 export const agencyPlacesOf = (among: RawBuilder<unknown> | undefined): RawBuilder<unknown> => sql`
   with recursive climbed as (
     select county, id as organisation_id, parent_id as above, array[id] as adds_to, array[county] as adds_to_counties
@@ -74,7 +77,7 @@ export const agencyPlacesOf = (among: RawBuilder<unknown> | undefined): RawBuild
     from climbed c join agencies.agency g on g.id = c.above)
   select county, organisation_id, '' as since, null::text as until, adds_to, adds_to_counties from climbed where above is null`
 
-/** Agencies in a scope whose name holds these characters, the highest first, each with the place it works for. */
+/** Searches open agencies in a scope by part of the name, highest level first. `trail` names the areas above each agency's area. */
 export const searchAgencies = (ctx: Context, scope: Scope, words: string, limit: number) =>
   ctx.query(sql<{ id: string; name: string; trail: string }>`
     select g.id, g.name, (select string_agg(a.short_name, ' › ' order by a.code) from areas.area a, areas.area own

@@ -1,4 +1,4 @@
-/** Reading agencies, and finding who answers for a matter in a place. */
+/** Reads agencies, and finds the agency responsible for a matter in an area. */
 import { actsAsCounty, isGrouping } from '#modules/directory/areas'
 import type { ReturnsOf } from '#contract/operation'
 import { areaLevels } from '#contract/directory/areas'
@@ -13,7 +13,10 @@ const read = (ctx: Context, which: RawBuilder<unknown>): Promise<Agency[]> =>
       array(select c.matter from agencies.charge c where c.agency_id = g.id and c.area_code = g.area_code order by c.matter) as matters
     from agencies.agency g join areas.area a on a.code = g.area_code ${which}`)
 
-/** Who answers, the nearest first: at each level whoever has the matter, else whoever takes what nobody else answers for. */
+/**
+ * Lists the responsible agency at each level, nearest first: the one assigned to the matter, or else the office for general matters
+ * (`ANY`).
+ */
 export const listAnswering = (ctx: Context, area: string, matter: string): Promise<Agency[]> =>
   read(
     ctx,
@@ -30,11 +33,17 @@ export async function find(ctx: Context, id: string): Promise<Agency> {
   return agency
 }
 
-/** The place for which an agency works. @throws DomainError NOT_FOUND */
+/**
+ * Returns the code of the area that an agency serves.
+ * @throws DomainError NOT_FOUND
+ */
 export const areaOf = async (ctx: Context, id: string): Promise<string> =>
   (await ctx.get(sql<{ areaCode: string }>`select area_code from agencies.agency where id = ${id}`)).areaCode
 
-/** With the departments or stations below it. @throws DomainError NOT_FOUND */
+/**
+ * Loads an agency with its departments and stations.
+ * @throws DomainError NOT_FOUND
+ */
 export async function get(ctx: Context, id: string): Promise<ReturnsOf<typeof contract.getAgency>> {
   const [agency, below, alsoFor] = await Promise.all([
     find(ctx, id),
@@ -50,14 +59,14 @@ export async function get(ctx: Context, id: string): Promise<ReturnsOf<typeof co
   return { ...agency, departments: ofKind('DEPARTMENT'), stations: ofKind('STATION'), alsoFor }
 }
 
-/** What agencies say of themselves, as their register has it. */
+/** Updates agencies' names and contact details from their register entries. */
 export const sayOfAgencies = (ctx: Context, cards: readonly Pick<Agency, 'id' | 'name' | 'address' | 'phone' | 'hours'>[]) =>
   ctx.query(sql`
     update agencies.agency g set name = c.name, address = c.address, phone = c.phone, hours = c.hours,
       version = g.version + ((g.name, g.address, g.phone, g.hours) <> (c.name, c.address, c.phone, c.hours))::int
     from ${relation('agencies.agency', cards)} c where g.id = c.id`)
 
-/** An office that answers for something in a place. */
+/** An agency that is responsible for a matter in an area. */
 export interface Office {
   id: string
   path: string
@@ -65,8 +74,10 @@ export interface Office {
 }
 
 /**
- * Who answers for each of these in a place, in order; undefined where nobody does. The matter `GOVERNMENT` asks for the government of the place itself.
- * Where a level has no government, the one above does its work. The top agency answers for the levels above the served area, except where their head has to decide.
+ * Returns the responsible office in an area for each requested matter and level, in order; undefined if there is none. The matter
+ * `GOVERNMENT` selects the government itself.
+ * If a level has no government, the level above does its work. The top agency handles levels above the served area, unless the head of that
+ * level must decide.
  */
 export async function officesFor(
   ctx: Context,

@@ -9,7 +9,10 @@ import { find, get, listAnswering } from './read.ts'
 import { assignMatter, putAgency } from './save.ts'
 import { findCatalogueKeeper, findServedArea } from './servedArea.ts'
 
-/** Who answers for a matter in the place of this agency. @throws DomainError KIND_NOT_APPLICABLE, INVALID */
+/**
+ * Sets the agency responsible for a matter in this agency's area.
+ * @throws DomainError KIND_NOT_APPLICABLE, INVALID
+ */
 async function charge(ctx: Context, node: Node, matter: string, answeredBy: string) {
   const here = await find(ctx, node.id)
   if (here.kind === 'DEPARTMENT') {

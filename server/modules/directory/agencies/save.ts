@@ -25,7 +25,7 @@ export interface AgencyDetails {
   address: string
   phone: string
   hours: string
-  /** Those that it answers for in its own area, sorted. */
+  /** The matters that it is responsible for in its own area, sorted. */
   matters: (typeof matters)[number][]
 }
 
@@ -47,7 +47,10 @@ export const listAgencyRecords = (ctx: Context, which: RawBuilder<unknown>): Pro
 /** Serialises changes of agencies with each other and with closings, until the transaction ends. */
 export const lockAgencies = (ctx: Context) => advisoryLock(ctx, 'closing agencies')
 
-/** Why an agency cannot have these matters; undefined when it can. @param before empty for a new agency */
+/**
+ * Returns the reason why an agency cannot have these matters, or undefined.
+ * @param before empty for a new agency
+ */
 export function findMattersProblem(before: readonly string[], after: readonly string[]): LocalizedText | undefined {
   if (before.includes('DISCIPLINE') ? !isDeepStrictEqual(before, after) : after.includes('DISCIPLINE'))
     return {
@@ -62,18 +65,18 @@ export function findMattersProblem(before: readonly string[], after: readonly st
   return undefined
 }
 
-/** Makes an agency answer for a matter in an area; null leaves the matter to the area's office for `ANY`. */
+/** Makes an agency responsible for a matter in an area. Null assigns the matter to the area's office for `ANY`. */
 export async function assignMatter(ctx: Context, areaCode: string, matter: string, to: string | null): Promise<void> {
   const holder = sql`(select agency_id from agencies.charge where area_code = ${areaCode} and matter = ${matter})`
   await ctx.query(sql`update agencies.agency set version = version + 1 where id = ${holder} or id = ${to}::uuid`)
-  // The row stays, because `fillOnce` would give a matter that no office has back to its usual department.
+  // Do not delete the row: `fillOnce` would give an unassigned matter back to its default department.
   await ctx.query(sql`
     insert into agencies.charge (area_code, matter, agency_id)
     select area_code, ${matter}, coalesce(${to}::uuid, agency_id) from agencies.charge where area_code = ${areaCode} and matter = 'ANY'
     on conflict (area_code, matter) do update set agency_id = excluded.agency_id`)
 }
 
-/** Paths up to d99 are kept for the departments that come with the platform. */
+/** Paths up to d99 are reserved for the built-in departments. */
 const firstAdded = 100
 
 /**
@@ -145,7 +148,10 @@ export async function putAgency(
   ctx.after(() => services.forget())
 }
 
-/** Closes a department that was added by mistake. @returns false when it has been used, and stays */
+/**
+ * Closes a department that was added by mistake.
+ * @returns false if it has been used and therefore stays open
+ */
 export async function closeUnusedAgency(ctx: Context, id: string): Promise<boolean> {
   const closed = await ctx.find(sql<Pick<Node, 'id' | 'county' | 'path'> & { into: string; intoPath: string }>`
     update agencies.agency g set closed_on = platform.today(), successor_id = s.id

@@ -1,4 +1,4 @@
-/** The agencies that every place has by law, under their usual names; what they say of themselves is filled in by their heads. */
+/** Creates the agencies that every area has by law, with their usual names. Their heads add the contact details later. */
 import { hash } from 'node:crypto'
 import { isGrouping } from '#modules/directory/areas'
 import { matters } from '#contract/directory/agencies'
@@ -9,7 +9,7 @@ import { syncRegister } from './syncRegister.ts'
 type Level = (typeof areaLevels)[number]
 type Matter = (typeof matters)[number]
 
-/** Departments of a county and a prefecture, and what the province calls its own. */
+/** Department names for counties and prefectures, and the provincial name where it differs. */
 const departments: readonly [matter: Matter, name: string, provincial?: string][] = [
   ['ANY', '政务服务管理局'],
   ['CIVIL_AFFAIRS', '民政局', '民政厅'],
@@ -42,7 +42,7 @@ const ownAgency: Record<Level, readonly [kind: string, name: string]> = {
   VILLAGE: ['STATION', '便民服务站'],
 }
 
-/** The id of an agency, the same wherever it is made: of the place itself, or of its department for a matter. */
+/** Returns the deterministic ID of an area's main agency, or of its department for a matter. */
 export const agencyId = (areaCode: string, matter = ''): string => idOf(hash('sha256', `agency ${areaCode} ${matter}`, 'buffer'))
 
 interface NewAgency {
@@ -52,7 +52,7 @@ interface NewAgency {
   areaCode: string
   parentId: string | null
   path: string
-  /** What it answers for in its place. */
+  /** The matter that it is responsible for in its area. */
   matter: Matter | null
 }
 
@@ -90,7 +90,10 @@ function agenciesOf({ code, name, level, above }: Area, top: { path: string; are
   return [own, ...below]
 }
 
-/** Where there are areas, and a matter for which nobody answers anywhere: at the first start, and when a department was added to the list above. */
+/**
+ * Seeds the agencies if areas exist and some matter has no agency anywhere: at the first start, or after a department is added to the list
+ * above.
+ */
 export async function fillOnce(ctx: Context): Promise<void> {
   const { lacks } = await ctx.get(sql<{ lacks: boolean }>`
     select exists (select from areas.area) and exists (select unnest(${matters}::text[]) except select matter from agencies.charge) as lacks`)
@@ -98,9 +101,10 @@ export async function fillOnce(ctx: Context): Promise<void> {
 }
 
 /**
- * Creates the agencies of the served area, which is the top organisation's area and all below it: a government with its departments for each province,
- * prefecture and county, a 便民服务中心 for each township, a 便民服务站 for each village. They stand below the top organisation, so that one security
- * administrator grants the posts of both trees. Idempotent; agencies that exist are kept, also those outside the served area.
+ * Creates the agencies of the served area (the top organisation's area and all below it): a government with departments for each province,
+ * prefecture and county, a 便民服务中心 for each township, and a 便民服务站 for each village.
+ * Their paths are below the top organisation, so one security administrator can grant posts in both trees. Idempotent; existing agencies
+ * are kept, even outside the served area.
  */
 export const seed = (ctx: Context): Promise<void> => createAgencies(ctx)
 

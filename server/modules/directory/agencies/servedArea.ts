@@ -23,7 +23,11 @@ export async function getServedArea(ctx: Context): Promise<ServedArea> {
   return served
 }
 
-/** @param code the error code that the operation has for a place without an office @throws DomainError at `body.areaCode` */
+/**
+ * Checks that an area is inside the served area.
+ * @param code the error code that the calling operation uses for an area without an office
+ * @throws DomainError at `body.areaCode`
+ */
 export function assertServed(served: ServedArea | undefined, areaCode: string, code: 'INVALID' | 'NO_OFFICE'): void {
   if (served === undefined || areaCode.startsWith(prefixOf(served.code))) return
   throw validationError(
@@ -40,7 +44,7 @@ export const findTopArea = (ctx: Context): Promise<ServedArea | undefined> =>
     select a.code, a.short_name as name, a.level from agencies.agency g join areas.area a on a.code = g.area_code
     where g.parent_id is null order by a.code limit 1`)
 
-/** The office whose head amends the catalogue: that for general matters at the highest level that has agencies. */
+/** Finds the office whose head amends the service catalogue: the office for general matters at the highest level that has agencies. */
 export async function findCatalogueKeeper(ctx: Context): Promise<Office | undefined> {
   const top = await findTopArea(ctx)
   return top && (await officesFor(ctx, top.code, [{ matter: 'ANY', level: top.level }]))[0]

@@ -1,4 +1,4 @@
-/** Staffing: an office without staff takes no case, and the next staffed office stands in for it. */
+/** An office without staff receives no cases. The next staffed office, its stand-in, receives them instead. */
 import { type Permission, permissionsOf } from '#contract/roles'
 import { type Context, type Contributors, isOneOf, type RawBuilder, sql } from '#platform'
 import type { Office } from './read.ts'

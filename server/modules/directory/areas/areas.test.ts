@@ -10,7 +10,7 @@ let pool: Pool
 beforeAll(async () => {
   place = await createTestDatabase()
   pool = withHooks(openPool(place.url, 'jobs', 2), createHookRegistry([areas]))
-  // The seed asks the platform for nothing.
+  // The seed uses no services.
   await transact(pool, async (ctx) => areas.seed?.(ctx, {} as Services))
 })
 
@@ -21,7 +21,7 @@ afterAll(async () => {
 
 const reading = <T>(work: (ctx: Context) => Promise<T>) => transact(pool, work, { reads: true })
 
-test('the province is complete', async () => {
+test('the seed loads every area of the province', async () => {
   const counts = await reading((ctx) =>
     ctx.query(sql<{ level: string; rows: number }>`select level, count(*)::int as rows from areas.area group by 1`),
   )
@@ -34,7 +34,7 @@ test('the province is complete', async () => {
   })
 })
 
-test('an area knows those above and below', async () => {
+test('an area is returned with its ancestors and its number of children', async () => {
   const town = await reading((ctx) => find(ctx, '532530102000'))
   expect(town).toMatchObject({ name: '金水河镇', level: 'TOWNSHIP', parentCode: '532530000000' })
   expect(town?.trail.map((area) => area.name)).toEqual(['云南省', '红河州', '金平县'])
@@ -46,16 +46,15 @@ test.each(['金平', 'jinping', 'jin ping', 'jpx', '金平苗族', 'JINPING'])('
   expect(first?.name).toBe('金平苗族瑶族傣族自治县')
 })
 
-// Was: nothing.
 test.each(['昆明西山', '昆明市西山区', 'kmxs', 'kunmingxishan', 'kunming xishan', '云南昆明西山'])(
-  '“%s” finds 西山区 by the city before it',
+  '“%s”, which starts with a parent area, finds 西山区',
   async (typed) => {
     const found = await reading((ctx) => search(ctx, typed, undefined, 5))
     expect(found.map(({ code }) => code)).toContain('530112000000')
   },
 )
 
-test('a search can be kept inside one area', async () => {
+test('a search can be limited to one area', async () => {
   const found = await reading((ctx) => search(ctx, '新村', '532301000000', 20))
   expect(found.length).toBeGreaterThan(0)
   expect(found.every((area) => area.code.startsWith('532301'))).toBe(true)

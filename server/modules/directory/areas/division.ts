@@ -23,7 +23,7 @@ const lists: readonly { level: Level; file: string; digits: number }[] = [
   { level: 'VILLAGE', file: 'villages', digits: 12 },
 ]
 
-/** Prefecture-level rows that only group counties, and what follows the province's name in their own. */
+/** Prefecture-level rows that only group counties. Each maps to a suffix; the display name is the province's name plus that suffix. */
 const groupings: Readonly<Record<string, string>> = {
   市辖区: '辖区',
   县: '辖县',
@@ -31,7 +31,7 @@ const groupings: Readonly<Record<string, string>> = {
   自治区直辖县级行政区划: '直辖县（市）',
 }
 
-/** Whether a 12-digit code is one of those rows: a statistical level without a government. Source: GB/T 2260. */
+/** Returns true if a 12-digit code only groups counties: a statistical level without a government. Source: GB/T 2260. */
 export const isGrouping = (code: string): boolean => /^((11|12|31|50)0[12]|\d\d90)0{8}$/.test(code)
 
 const pad = (code: string): string => code.padEnd(12, '0')

@@ -1,4 +1,4 @@
-/** Areas: the places of the province, found by name, pinyin or initials. */
+/** Administrative areas of the province, searchable by name, pinyin or initials. */
 import type { Module } from '#platform'
 import { routes } from './routes.ts'
 import { putAreas } from './seed.ts'

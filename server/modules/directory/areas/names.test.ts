@@ -17,11 +17,11 @@ test.each([
   ['伉偭社区村民委员会', '伉偭社区'],
   ['西山区', '西山区'],
   ['昆明市', '昆明市'],
-])('%s is called %s', (name, short) => {
+])('the short name of %s is %s', (name, short) => {
   expect(shortName(name)).toBe(short)
 })
 
-test('names are spelt without tones and spaces', () => {
+test('pinyin has no tones or spaces', () => {
   expect(spell('金平县')).toEqual({ pinyin: 'jinpingxian', initials: 'jpx' })
   expect(spell('绿春')).toEqual({ pinyin: 'lvchun', initials: 'lc' })
   expect(spell('第1党支部')).toEqual({ pinyin: 'di1dangzhibu', initials: 'd1dzb' })

@@ -1,4 +1,4 @@
-/** Names of places as people say them, and how they are spelt. */
+/** Short names of areas, and pinyin for the names of areas and people. */
 import { pinyin } from 'pinyin-pro'
 
 const peoples = [
@@ -7,7 +7,7 @@ const peoples = [
 ].join('|')
 const autonomous = new RegExp(`^(.+?)(?:(?:${peoples})族)+(?:自治)?(州|县|乡)$`)
 
-/** Kinds of residents' and villagers' committees, longest first, and what people call the place itself. */
+/** Name endings of residents' and villagers' committees, longest first, with the everyday ending that replaces each. */
 const committees: readonly [ending: RegExp, place: string][] = [
   [/社区(?:居民委员会|居委会|村民委员会|村委会)$/, '社区'],
   [/(?:居民委员会|居委会)$/, '社区'],
@@ -28,10 +28,10 @@ export function shortName(name: string): string {
   return name
 }
 
-/** Pinyin without tones and spaces, and the first letters, both lower case: 金平 → jinping, jp. */
+/** Returns lower-case pinyin without tones or spaces, and the initials: 金平 → jinping, jp. */
 export const spell = (name: string): Spelt => spellAs(name, 'off')
 
-/** The same for a person: surnames have readings of their own, 曾志强 → zengzhiqiang, 单晓梅 → shanxiaomei. */
+/** Like `spell`, but uses the special readings of surnames: 曾志强 → zengzhiqiang, 单晓梅 → shanxiaomei. */
 export const spellPerson = (name: string): Spelt => spellAs(name, 'head')
 
 interface Spelt {
@@ -46,7 +46,7 @@ function spellAs(name: string, surname: 'off' | 'head'): Spelt {
   return { pinyin: syllables.join(''), initials: syllables.map((s) => s.slice(0, 1)).join('') }
 }
 
-/** Spelling a name takes a twentieth of a millisecond, and the same people are listed all day. */
+/** Cached because converting a name takes about 0.05 ms and the same people are listed repeatedly. */
 const spelt = new Map<string, string>()
 const mostSpelt = 50_000
 
@@ -59,7 +59,7 @@ function keyOf(name: string): string {
   return key
 }
 
-/** The order of people wherever they are listed, on pages and on paper: by pinyin, as the list of members is. Those who sound alike stay as they are. */
+/** Compares people by the pinyin of their names, the order used in all lists and PDFs. Names with the same pinyin compare as equal. */
 export function byName(one: { name: string }, other: { name: string }): number {
   const [a, b] = [keyOf(one.name), keyOf(other.name)]
   return a === b ? 0 : a < b ? -1 : 1

@@ -1,4 +1,4 @@
-/** Finding areas. The table is small (16,495 rows), so a search reads it once and ranks what fits. */
+/** Area lookup and search. The table is small (16,495 rows for Yunnan), so a search scans it and ranks the matches. */
 import type { z } from 'zod'
 import type { Area } from '#contract/directory/areas'
 import { type Context, type RawBuilder, sql } from '#platform'
@@ -29,23 +29,22 @@ async function present(ctx: Context, rows: Row[]): Promise<AreaFound[]> {
 
 const read = async (ctx: Context, query: RawBuilder<Row>) => present(ctx, await ctx.query(query))
 
-/** One area, or undefined. */
 export async function find(ctx: Context, code: string): Promise<AreaFound | undefined> {
   return (await read(ctx, sql`select ${columns} from areas.area a where a.code = ${code}`))[0]
 }
 
-/** Areas directly below, by code. */
+/** Lists an area's direct children, ordered by code. */
 export function listChildren(ctx: Context, code: string): Promise<AreaFound[]> {
   return read(ctx, sql`select ${columns} from areas.area a where a.parent_code = ${code} order by a.code`)
 }
 
-/** Anybody may search, so one search looks at no more than so many places that what was typed may begin with. */
+/** Search is public, so one request tries at most this many ways to split the text into parent areas and a name. */
 const mostLooks = 12
 
 /**
- * Areas by characters, pinyin or initials: the exact name first, then what begins so, then what contains it; higher levels first. Then those whose
- * place above is typed before them: 昆明西山, 昆明市西山区, kmxs.
- * @param within only this area and those below it
+ * Searches areas by characters, pinyin or initials. Ranks exact names first, then prefixes, then substrings, with higher levels first. Then
+ * adds matches where the text starts with a parent area: 昆明西山, 昆明市西山区, kmxs.
+ * @param within limits the search to this area and its descendants
  */
 export async function search(ctx: Context, text: string, within: string | undefined, limit: number): Promise<AreaFound[]> {
   const found: AreaFound[] = []
@@ -61,7 +60,7 @@ export async function search(ctx: Context, text: string, within: string | undefi
   return [...new Map(found.map((area) => [area.code, area])).values()].slice(0, limit)
 }
 
-/** Places above others with which the typed text begins, in full or as one says them, and what comes after. */
+/** Finds parent areas whose full or shortened name starts the search text, and returns the remaining text for each. */
 const beginnings = (ctx: Context, typed: string, above: readonly string[]) =>
   ctx.query(sql<{ code: string; rest: string }>`
     select a.code, substr(${typed}, max(length(part)) + 1) as rest
@@ -91,13 +90,16 @@ async function byOwnName(ctx: Context, typed: string, within: readonly string[],
   )
 }
 
-/** The codes, names and everyday names of one level, by code; for those who build on the areas. */
+/** Lists all areas of one level, ordered by code. For other modules. */
 export function listLevel(ctx: Context, level: AreaFound['level']) {
   return ctx.query(sql<{ code: string; name: string; shortName: string; parentCode: string | null }>`
     select code, name, short_name, parent_code from areas.area where level = ${level} order by code`)
 }
 
-/** What areas are called with their prefecture and county, as one says it; six digits mean the county. Codes outside the province are left out. */
+/**
+ * Maps codes to short names prefixed with the parent areas below the province. A six-digit code means a county. Codes outside the province
+ * are skipped.
+ */
 export async function areaNames(ctx: Context, codes: readonly string[]): Promise<Map<string, string>> {
   const rows = await ctx.query(sql<{ asked: string; name: string }>`
     select asked.code as asked, concat_ws(' ', (select string_agg(above.short_name, ' ' order by above.code) from areas.area above
@@ -106,7 +108,7 @@ export async function areaNames(ctx: Context, codes: readonly string[]): Promise
   return new Map(rows.map((row) => [row.asked, row.name]))
 }
 
-/** The digits with which the code of an area and the codes of all below it begin: 532530 for 532530000000. */
+/** Returns the code prefix shared by an area and its descendants: 532530 for 532530000000. */
 export const prefixOf = (code: string): string => code.replace(/(0{10}|0{8}|0{6}|0{3})$/, '')
 
 /** SQL: the area is a county, or a city without counties (东莞), which does a county's work itself. @param alias of `areas.area` */

@@ -12,12 +12,12 @@ import { smallTree } from '../../../test/tree.ts'
 let testApp: TestApp
 beforeAll(async () => {
   setClock('2034-10-31T10:00:00+08:00')
-  // Without branches, whose duties would have to follow each jump of the clock.
+  // No branches: their duties would have to be recomputed after each clock change.
   testApp = await createTestApp(smallTree.filter(({ kind }) => kind !== 'BRANCH'))
 })
 afterAll(() => testApp.close())
 
-/** Invented, around the statutory holidays of 2035. */
+/** A fictional schedule based on the statutory holidays of 2035. */
 const schedule = {
   source: '测试通知〔2034〕1号',
   holidays: [
@@ -46,7 +46,7 @@ test('top administrators have a task for a missing current year, and from 1 Nove
   expect(await holidayTasks('AUDITOR', '省委')).toEqual([])
 })
 
-test('a mistake, a distant year and a lower organisation are refused, and nothing is stored', async () => {
+test('an invalid schedule, a distant year and a lower organisation are rejected, and nothing is stored', async () => {
   const [top, county] = [await testApp.signIn('ORG_DEPARTMENT', '省委'), await testApp.signIn('ORG_DEPARTMENT', '甲县委')]
   expect(await top.refusal(putHolidaySchedule, { params: at('省委'), body: { ...schedule, workdays: ['2035-02-05'] } })).toMatchObject({
     fields: [{ path: 'body.workdays.0' }],

@@ -75,7 +75,10 @@ export async function refreshCalendar(ctx: Context): Promise<Buffer> {
 /** The application whose schedules are in memory. Tests open several in one process, and a closed one must not overwrite the next. */
 let owner: Services['pool'] | undefined
 
-/** Loads the schedules at start and every minute. @returns stops reloading */
+/**
+ * Loads the schedules at start-up and then every minute.
+ * @returns a function that stops the reloading
+ */
 export async function keepSchedulesLoaded({ pool, log }: Services): Promise<() => void> {
   owner = pool
   async function load(): Promise<void> {

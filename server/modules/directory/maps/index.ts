@@ -1,4 +1,4 @@
-/** Maps 地图: what is drawn of an area, and the official base maps under it. */
+/** Maps (地图): an area's grids and sites, and the official base maps shown under them. */
 import type { Module } from '#platform'
 import { routes } from './routes.ts'
 import { tables } from './tables.ts'

@@ -1,4 +1,4 @@
-/** Given a county with grids in a village: spots are found in them, everybody sees them, and its government lays official maps under them. */
+/** With grids in one village: finding the grid of a point, the public map, and the county government's base maps. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest'
 import { getMap, putBase, removeBase } from '#contract/directory/maps'
@@ -34,7 +34,7 @@ const grid = (name: string, corners: string, area = village) => ({
 })
 const triangle = '103.15,22.62 103.151,22.62 103.15,22.621'
 
-test('a spot lies in the smallest grid that holds it, to the hand’s breadth, while that is in use', async () => {
+test('a point resolves to the smallest active grid that contains it, accurate to about 10 cm', async () => {
   const small = grid('小', triangle)
   await head.call(putEntry, grid('大', '103.14,22.61 103.14,22.63 103.16,22.63 103.16,22.61'))
   await head.call(putEntry, small)
@@ -62,7 +62,7 @@ test('a spot lies in the smallest grid that holds it, to the hand’s breadth, w
   expect((await head.call(listEntries, { params: at, query: { q: '103' } })).total, 'degrees are no words').toBe(0)
 })
 
-test('a grid encloses ground, and belongs to a village', async () => {
+test('a grid must be a valid polygon and belong to a village', async () => {
   for (const corners of [
     '103,22 104,23',
     '103.1,22.1 103.2,22.2 103.3,22.3',
@@ -74,7 +74,7 @@ test('a grid encloses ground, and belongs to a village', async () => {
   expect((await head.refusal(putEntry, grid('错', triangle, township))).detail).toContain('服务站')
 })
 
-test('everybody sees the grids and sites of an area and of those below it', async () => {
+test('the public map shows the grids and sites of an area and its descendants', async () => {
   const id = agencyId(township)
   const answers = { name: '镇中心', spot: [103.15, 22.62] }
   await head.call(putEntry, { params: { organisationId: id, register: 'stations', entryId: id }, body: { answers, version: 0 } })
@@ -89,7 +89,7 @@ const feature = (properties: object, corners = triangle) => ({
 })
 const file = (...features: unknown[]) => JSON.stringify({ features })
 
-test('official boundaries need their number; each area gets its part of them, until they are removed', async () => {
+test('official boundaries need an approval number; each area shows its own part until they are removed', async () => {
   const source = file(feature({ name: '金平\0县', adcode: 532_530 }), feature({ XZQMC: '金水河村', XZQDM: village }))
   const body = { kind: 'BOUNDARIES' as const, source, approval }
   await head.call(putBase, { params, body })
@@ -104,7 +104,7 @@ test('official boundaries need their number; each area gets its part of them, un
   expect(await mapOf(village)).toMatchObject({ boundaries: [], bases: [] })
 })
 
-test('tiles come from 天地图 alone, as small pictures of the province, and the key stays sealed', async () => {
+test('tiles are fetched only from 天地图, must be small images of the province, and never expose the key', async () => {
   const key = 'canary'.repeat(5)
   const from = (host: string) => ({ params, body: { kind: 'TILES' as const, approval, source: `http://${host}/vec_w/wmts?tk=${key}` } })
   for (const host of [

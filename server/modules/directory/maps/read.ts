@@ -6,7 +6,10 @@ import { listDrawn } from '#modules/directory/registers'
 
 type Drawn = ReturnsOf<typeof contract.getMap>
 
-/** What is drawn of an area. Of each kind of base map the nearest holds: its own, else that of an area above. @throws DomainError NOT_FOUND */
+/**
+ * Loads an area's map. For each kind of base map, uses the area's own or else its nearest ancestor's.
+ * @throws DomainError NOT_FOUND
+ */
 export async function getMap(ctx: Context, code: string): Promise<Drawn> {
   const { above } = await ctx.get(sql<{ above: string[] }>`select above from areas.area where code = ${code}`)
   const [entries, bases] = await Promise.all([
@@ -23,7 +26,10 @@ export async function getMap(ctx: Context, code: string): Promise<Drawn> {
   }
 }
 
-/** A village's phone is spared the rest of the county, where the file says which polygon is whose. @param from the area whose file it is */
+/**
+ * Returns only the area's own polygons if the file has area codes, so that a village map does not download the whole county.
+ * @param from the area that uploaded the file
+ */
 async function listBoundaries(ctx: Context, from: string, code: string, above: string[]): Promise<Drawn['boundaries']> {
   const own = sql`(area_code = ${code} or starts_with(coalesce(code, ''), ${prefixOf(code)}))`
   return ctx.query(sql<Drawn['boundaries'][number]>`
@@ -32,7 +38,10 @@ async function listBoundaries(ctx: Context, from: string, code: string, above: s
     order by place`)
 }
 
-/** The sealed address of the tiles that were given for this very area. @throws DomainError NOT_FOUND */
+/**
+ * Returns the encrypted tile URL configured for exactly this area.
+ * @throws DomainError NOT_FOUND
+ */
 export const getAddress = async (ctx: Context, code: string): Promise<Buffer> =>
   (await ctx.get(sql<{ sealed: Buffer }>`select address_sealed as sealed from maps.base where area_code = ${code} and kind = 'TILES'`))
     .sealed

@@ -1,4 +1,4 @@
-/** Tiles of 天地图, fetched by the server: no browser asks another address or sees the key. */
+/** A proxy for Tianditu (天地图) tiles, so that browsers never contact another host or see the API key. */
 import { type getTile, province } from '#contract/directory/maps'
 import type { QueryOf } from '#contract/operation'
 import { DomainError, assertNoTransaction, validationError } from '#platform'
@@ -13,7 +13,10 @@ const mostBytes = 256 * 1024
 const mostKeptBytes = 32 * 1024 * 1024
 const patienceMilliseconds = 5000
 
-/** Keeps host, layer and key of an address and nothing else, always with https. @throws DomainError INVALID */
+/**
+ * Validates a Tianditu URL and reduces it to host, layer and key, always with https.
+ * @throws DomainError INVALID
+ */
 export function addressIn(text: string): string {
   const url = URL.parse(text.trim())
   const key = url?.searchParams.get('tk') ?? ''
@@ -33,21 +36,21 @@ export function addressIn(text: string): string {
   )
 }
 
-/** Source: OGC WMTS 1.0, GetTile. The names of places are a layer of their own. */
+/** Builds the URL of one tile. Place names are a separate layer. Source: OGC WMTS 1.0, GetTile. */
 function addressOf(address: string, { layer, z, x, y }: Asked): string {
   const { origin, pathname, search } = new URL(address)
   const name = (pathname.startsWith('/vec') ? { ground: 'vec', names: 'cva' } : { ground: 'img', names: 'cia' })[layer]
   return `${origin}/${name}_w/wmts${search}&SERVICE=WMTS&REQUEST=GetTile&VERSION=1.0.0&LAYER=${name}&STYLE=default&TILEMATRIXSET=w&FORMAT=tiles&TILEMATRIX=${z}&TILEROW=${y}&TILECOL=${x}`
 }
 
-/** The key is not lent for maps of elsewhere. */
+/** Prevents use of the API key for tiles outside the province. */
 function touchesProvince({ z, x, y }: Asked): boolean {
   const eastAt = (column: number) => (column / 2 ** z) * 360 - 180
   const northAt = (row: number) => (Math.atan(Math.sinh(Math.PI * (1 - (2 * row) / 2 ** z))) * 180) / Math.PI
   return eastAt(x) < province.east && eastAt(x + 1) > province.west && northAt(y) > province.south && northAt(y + 1) < province.north
 }
 
-/** Undefined for whatever is not a small picture. */
+/** Returns undefined unless the response is a PNG or JPEG within the size limit. */
 async function download(address: string): Promise<Tile | undefined> {
   const answer = await fetch(address, { redirect: 'error', signal: AbortSignal.timeout(patienceMilliseconds) })
   let bytes = Buffer.alloc(0)
@@ -64,12 +67,12 @@ const notGiven = {
   en: 'Tianditu gave no tile. The administrator should check the key, its quota and the network of the server.',
 }
 
-/** Keeps the latest tiles in memory, since a key has a daily quota. */
+/** Caches recent tiles in memory, because an API key has a daily quota. */
 export class Tiles {
   readonly #kept = new Map<string, Tile>()
   #bytes = 0
 
-  /** @throws DomainError NOT_FOUND, never with its cause, which may hold the key */
+  /** @throws DomainError NOT_FOUND, without the cause, which may contain the key */
   async get(base: string, asked: Asked): Promise<Tile> {
     assertNoTransaction('a tile of a map')
     if (!touchesProvince(asked)) throw new DomainError('NOT_FOUND')
@@ -77,7 +80,7 @@ export class Tiles {
     const tile = this.#kept.get(address) ?? (await download(address).catch(() => undefined))
     if (tile === undefined) throw new DomainError('NOT_FOUND', { sentence: notGiven })
     if (this.#kept.has(address)) return tile
-    // An empty tile is tiny, but holds on to a whole block of Node's memory.
+    // Even a tiny tile retains a whole block of Node's buffer pool.
     this.#bytes += Math.max(tile.bytes.length, Buffer.poolSize)
     if (this.#bytes > mostKeptBytes) {
       this.#kept.clear()

@@ -1,4 +1,4 @@
-/** A government loads base maps for its area, and removes them. */
+/** Uploading and removing a government's base maps for its area. */
 import * as contract from '#contract/directory/maps'
 import type { BodyOf } from '#contract/operation'
 import { areaOf } from '#modules/directory/agencies'
@@ -8,7 +8,7 @@ import { addressIn } from './tiles.ts'
 
 type Base = BodyOf<typeof contract.putBase>
 
-/** Of one file: about a megabyte, which a phone may have to fetch. */
+/** Per file. This is about one megabyte, which a phone may have to download. */
 const mostCorners = 50_000
 
 /** @throws DomainError INVALID */
@@ -31,7 +31,11 @@ function readFile(text: string) {
   return boundaries
 }
 
-/** Removes what there is of one kind. @returns the area @throws DomainError KIND_NOT_APPLICABLE */
+/**
+ * Deletes the area's base map of one kind.
+ * @returns the area code
+ * @throws DomainError KIND_NOT_APPLICABLE
+ */
 async function clear(ctx: Context, node: Node, kind: Base['kind']): Promise<string> {
   if (node.kind !== 'GOVERNMENT')
     throw domainError(
@@ -46,7 +50,10 @@ async function clear(ctx: Context, node: Node, kind: Base['kind']): Promise<stri
   return areaCode
 }
 
-/** Takes the place of the one of its kind. @throws DomainError KIND_NOT_APPLICABLE, INVALID */
+/**
+ * Saves a base map, replacing any existing one of the same kind.
+ * @throws DomainError KIND_NOT_APPLICABLE, INVALID
+ */
 export async function putBase(ctx: Context, secrets: Secrets, node: Node, { kind, source, approval }: Base): Promise<void> {
   const areaCode = await clear(ctx, node, kind)
   const addressSealed = kind === 'TILES' ? secrets.seal(addressIn(source)) : null

@@ -1,4 +1,7 @@
-/** 隶属: to which branch and group somebody belonged, day by day. Whoever asks about a day before today asks here, not the file as it is now. */
+/**
+ * Affiliation (隶属): the history of each member's branch and group. Queries about a past day must use it instead of the current member
+ * record.
+ */
 import { type Context, DomainError, type RawBuilder, sql } from '#platform'
 
 interface Place {
@@ -7,8 +10,8 @@ interface Place {
 }
 
 /**
- * From this day on (Asia/Shanghai) the member belongs there, or nowhere. The same again changes nothing.
- * @param said whether somebody named this day; otherwise a member who is new to the platform may have belonged before it
+ * Sets the member's branch and group from `day` (Asia/Shanghai); null ends the affiliation. Idempotent.
+ * @param said true if a user entered the day; otherwise a newly registered member may have belonged earlier
  */
 export async function belongs(
   ctx: Context,
@@ -23,12 +26,12 @@ export async function belongs(
     place === null
       ? sql`false`
       : sql`(organisation_id, group_id) is not distinct from (${place.organisationId}::uuid, ${place.groupId}::uuid)`
-  // Put into a group on the day they came: they came into that group.
+  // A group assigned on the day of arrival updates the existing row.
   if (place !== null)
     await ctx.query(sql`
       update members.affiliation set group_id = ${place.groupId}::uuid
       where ${of} and valid_to is null and organisation_id = ${place.organisationId} and valid_from >= ${day}::date`)
-  // Whoever left on an earlier day was in no group since, either.
+  // A backdated departure also ends any group affiliations after that day.
   const since = place === null ? sql`valid_to > ${day}::date` : sql`false`
   await ctx.query(sql`
     update members.affiliation set valid_to = greatest(valid_from, ${day}::date) where ${of} and (valid_to is null or ${since}) and not (${here})`)
@@ -40,15 +43,18 @@ export async function belongs(
     where not exists (select from members.affiliation where ${of} and valid_to is null)`)
 }
 
-/** SQL: the last day on which the member belonged to another branch; what is later is the present stay. */
+/** SQL: the day on which the member's last affiliation with another branch ended. Later rows belong to the current stay. */
 export const lastElsewhere = (county: unknown, memberId: unknown, organisationId: unknown): RawBuilder<unknown> => sql`
   coalesce((select max(b.valid_to) from members.affiliation b where b.county = ${county} and b.member_id = ${memberId}
     and b.organisation_id <> ${organisationId}), '-infinity'::date)`
 
-/** Puts right since when somebody is in this branch. @throws DomainError DATES_DISAGREE when they belonged elsewhere on that day */
+/**
+ * Corrects the day on which a member joined this branch.
+ * @throws DomainError DATES_DISAGREE if they belonged to another branch on that day
+ */
 export async function isHereSince(ctx: Context, county: string, memberId: string, organisationId: string, day: string): Promise<void> {
   const of = sql`county = ${county} and member_id = ${memberId}`
-  // Somebody may have been here before, and elsewhere in between.
+  // Change only the current stay: the member may have left this branch earlier and returned.
   const lately = sql`organisation_id = ${organisationId} and valid_from >= ${lastElsewhere(county, memberId, organisationId)}`
   const elsewhere = await ctx.find(sql`
     select from members.affiliation where ${of} and organisation_id <> ${organisationId} and (valid_to is null or valid_to > greatest(valid_from, ${day}::date))`)

@@ -1,4 +1,4 @@
-/** The record of somebody who wants to join: made from the application, given up when they leave, and joined with their account when they are admitted. */
+/** An applicant's record: created from the application, released if they withdraw, and linked to their account on admission. */
 import { randomUUID } from 'node:crypto'
 import { MemberInput } from '#contract/directory/members'
 import { type Context, DomainError, type Node, type Services, sql } from '#platform'
@@ -11,7 +11,7 @@ import { countHit, write } from './write.ts'
 interface Applicant {
   name: string
   identityNumber: string
-  /** Empty where they have none. */
+  /** Empty if the applicant has no phone. */
   phone: string
   bornOn: string
   ethnicity: string
@@ -22,8 +22,10 @@ interface Applicant {
 }
 
 /**
- * Whoever applies again gets a new record, so that the old one still tells the rosters of its time; their account goes along if they give its number.
- * @returns with the day on which a former membership ended @throws DomainError IDENTITY_NUMBER_TAKEN
+ * Creates an applicant's record. A person who applies again gets a new record, so that past rosters can still use the old one. Their
+ * account moves to the new record if the phone number matches.
+ * @returns the member ID, and the day on which a former membership ended
+ * @throws DomainError IDENTITY_NUMBER_TAKEN
  */
 export async function enterApplicant(ctx: Context, services: Services, branch: Node, applicant: Applicant) {
   const memberId = randomUUID()
@@ -50,7 +52,7 @@ export async function enterApplicant(ctx: Context, services: Services, branch: N
   await write(ctx, services, branch, memberId, input)
   if (former !== undefined) {
     await countHit(ctx, secrets, former.county, former.id)
-    // While they may appeal, record and account stay as they are; why is not told.
+    // While the former member may still appeal, the record and account must not change. The error hides the reason.
     await mustBeFreeToGo(ctx, { ...former, id: former.organisationId, name: '' }, former.id).catch((error: unknown) => {
       throw error instanceof DomainError ? new DomainError('IDENTITY_NUMBER_TAKEN') : error
     })
@@ -62,7 +64,7 @@ export async function enterApplicant(ctx: Context, services: Services, branch: N
   return { memberId, formerUntil: former?.endedOn ?? null }
 }
 
-/** The day on which they left this stage was written down wrongly; a year that is not locked counts them by the right one. */
+/** Corrects the day on which a person left a stage. Statistics of unlocked years use the corrected day. */
 export const correctStageEnd = (ctx: Context, county: string, memberId: string, stage: string, until: string): Promise<unknown> =>
   ctx.query(sql`
     update members.member set earlier_stages = (
@@ -70,7 +72,10 @@ export const correctStageEnd = (ctx: Context, county: string, memberId: string, 
       from jsonb_array_elements(earlier_stages) with ordinality s(was, n))
     where county = ${county} and id = ${memberId}`)
 
-/** Whoever leaves before becoming a member leaves the file, and their numbers with them: they may apply again, in any branch. */
+/**
+ * Ends the record of a person who leaves before admission, and erases their identity and phone numbers so that they can apply again in any
+ * branch.
+ */
 export async function releaseApplicant(ctx: Context, { secrets }: Services, county: string, memberId: string): Promise<void> {
   const { identitySealed, identityHash } = sealPersonal(secrets, memberId, null)
   const file = await ctx.find(sql<{ nodeId: string; path: string }>`
@@ -83,8 +88,8 @@ export async function releaseApplicant(ctx: Context, { secrets }: Services, coun
 }
 
 /**
- * An applicant signs in as a resident. Once admitted that account is theirs as a member, if number and name are those on record. One that ever held a post
- * is left alone: whoever writes the record would choose whose it becomes.
+ * Links an admitted applicant's resident account to the member record, if phone number and name match. Skips an account that has ever had a
+ * post, because the record's editor could otherwise choose which member it belongs to.
  */
 export const linkAccount = (ctx: Context, county: string, memberId: string): Promise<unknown> =>
   ctx.query(sql`

@@ -1,4 +1,4 @@
-/** What is kept of a member who works away: who they are for a registration, and the axes that follow it. */
+/** Member data for the floating-member module: summaries for a registration, and the status fields that a registration updates. */
 import { type Context, type Node, Scope, sql } from '#platform'
 import { dayOf } from '#rules'
 import { noteChange } from './ledger.ts'
@@ -11,23 +11,23 @@ export interface Known {
   organisationId: string
   path: string
   county: string
-  /** Takes part in the life of the branch: full or probationary, membership not stopped. */
+  /** True for a full or probationary member whose membership is normal. */
   attends: boolean
 }
 
 const known = sql`m.id as "memberId", m.name, m.phone_masked, m.organisation_id, m.path, m.county,
   m.stage in ('FULL', 'PROBATIONARY') and m.membership = 'NORMAL' as attends`
 
-/** One member of this organisation or below, or undefined. */
+/** Finds a member of this organisation or its descendants. */
 export const findMember = (ctx: Context, node: Node, memberId: string): Promise<Known | undefined> =>
   ctx.find(sql<Known>`
     select ${known} from members.member m where m.id = ${memberId} and m.county = ${node.county} and ${new Scope(node.path).covers(sql`m.path`)}`)
 
-/** A member wherever they belong, or undefined; projections see everybody, others whom they may see. */
+/** Finds a member in any organisation of a county. Projections see all members; row-level security limits other callers. */
 export const memberOf = (ctx: Context, county: string, memberId: string): Promise<Known | undefined> =>
   ctx.find(sql<Known>`select ${known} from members.member m where m.county = ${county} and m.id = ${memberId}`)
 
-/** The caller's own, or undefined. */
+/** Finds the caller's own member record. */
 export const findSelf = (ctx: Context): Promise<Known | undefined> =>
   ctx.find(sql<Known>`select ${known} from members.member m where m.id = ${ctx.account.subjectId}`)
 
@@ -38,7 +38,10 @@ export interface Axes {
   lostSince: string | null
 }
 
-/** Brings mobility and contact to what the registration says, and the count of the branch with it. For projections, which see everybody. */
+/**
+ * Updates a member's mobility and contact status from a floating registration, and recounts the branch. Only for projections, which can see
+ * all members.
+ */
 export async function followAxes(
   ctx: Context,
   county: string,
@@ -61,7 +64,7 @@ export async function followAxes(
   ctx.emit({ type: 'members.member.changed', county, nodeId: branch.organisationId, path: branch.path, subjectId: memberId })
 }
 
-/** Everybody who is away, with where they said they went: for what is set up for all of them at once. */
+/** Lists all floating members with their stated destination, for bulk set-up. */
 export const listAway = (ctx: Context): Promise<(Omit<Known, 'attends'> & { destination: string })[]> =>
   ctx.query(sql<Omit<Known, 'attends'> & { destination: string }>`
     select m.id as "memberId", m.name, m.phone_masked, m.organisation_id, m.path, m.county, m.flow_destination as destination

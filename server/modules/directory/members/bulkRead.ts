@@ -1,10 +1,12 @@
-/** Reading the members of many branches at once, for what is set up for all of them: accounts, imports, the demo. */
+/** Member queries across many branches, for accounts, imports and the demo. */
 import { type Context, type Node, type Scope, type Secrets, sql } from '#platform'
 import { dayOf } from '#rules'
 import { plain } from './list.ts'
 import { onRoster, type RosterMember, type RosterRow } from './roster.ts'
 
-/** Who attends the meetings of each branch inside the scope, since when and whether from afar, by branch, in the order of their ids. */
+/**
+ * Returns the meeting roster of each branch in the scope, ordered by member ID, with each member's arrival day and whether they work away.
+ */
 export async function rostersWithin(ctx: Context, scope: Scope): Promise<Map<string, (RosterMember & { since: string; away: boolean })[]>> {
   const rows = await ctx.query(sql<RosterRow & { organisationId: string; since: string; away: boolean }>`
     select m.organisation_id, m.id as "memberId", m.name, m.group_id, m.stage,
@@ -15,7 +17,7 @@ export async function rostersWithin(ctx: Context, scope: Scope): Promise<Map<str
   return Map.groupBy(people, (person) => person.organisationId)
 }
 
-/** Members inside the scope who left a telephone number, with the number opened: for opening accounts, never for a list. */
+/** Lists members in the scope with their decrypted phone numbers. Only for creating accounts; never display the result. */
 export async function listPhones(ctx: Context, secrets: Secrets, scope: Scope) {
   const rows = await ctx.query(sql<{ memberId: string; organisationId: string; name: string; phone: Buffer }>`
     select id as "memberId", organisation_id, name, phone_sealed as phone from members.member m
@@ -23,7 +25,7 @@ export async function listPhones(ctx: Context, secrets: Secrets, scope: Scope) {
   return rows.map((row) => ({ ...row, phone: secrets.open(row.phone) }))
 }
 
-/** The member of this branch who signs in with this number, or is called so and left it; null when there is none. */
+/** Returns the ID of the branch member who signs in with this number, or whose record has this name and number; otherwise null. */
 export async function memberWith(ctx: Context, secrets: Secrets, branch: Node, name: string, phone: string): Promise<string | null> {
   const hashes = secrets.lookups('phone', phone)
   const found = await ctx.find(sql<{ id: string }>`
@@ -33,26 +35,35 @@ export async function memberWith(ctx: Context, secrets: Secrets, branch: Node, n
   return found?.id ?? null
 }
 
-/** Members who left this number and have no account yet, wherever they belong: for whoever proves that the number is theirs. */
+/**
+ * Lists members in any organisation who have this phone number and no account yet. Only for a caller who has proved that they own the
+ * number.
+ */
 export async function membersWithNumber(ctx: Context, secrets: Secrets, phone: string) {
   const rows = await ctx.query(sql<{ id: string; name: string; organisationId: string; identitySealed: Buffer }>`
     select id, name, organisation_id, identity_sealed from members.with_number(${secrets.lookups('phone', phone)}::bytea[])`)
   return rows.map(({ identitySealed, ...member }) => ({ ...member, idEnd: secrets.open(identitySealed).slice(-4) }))
 }
 
-/** Members inside the scope with this name, whichever dots stand in it, once for each county that has kept them: to ask what was done with their records, never for a list. */
+/**
+ * Finds members in the scope by name, ignoring name dots, with one row per current or former county. Only for audit queries; never display
+ * the result.
+ */
 export const membersCalled = (ctx: Context, scope: Scope, name: string): Promise<{ id: string; county: string }[]> =>
   ctx.query(sql<{ id: string; county: string }>`
     select id, unnest(former_counties || county) as county from members.member m where plain = ${plain(name)} and ${scope.covers(sql`m.path`)} order by id limit 1000`)
 
-/** The branch of a member inside the caller's scope and the number they left, opened; null when there is none. For their account, never to be shown. */
+/**
+ * Returns the branch and decrypted phone number (or null) of a member in the caller's scope. Only for account handling; never display the
+ * number.
+ */
 export async function phoneOf(ctx: Context, secrets: Secrets, memberId: string) {
   const { phone, ...known } = await ctx.get(sql<{ organisationId: string; phone: Buffer | null; phoneBy: string | null }>`
     select organisation_id, phone_sealed as phone, phone_by from members.member m where m.id = ${memberId} and ${ctx.scope.covers(sql`m.path`)}`)
   return { ...known, phone: phone === null ? null : secrets.open(phone) }
 }
 
-/** Those of these members who sign in with a number that one person alone has put in the place of another. */
+/** Lists those of the given members whose phone number was replaced by one user without a second person's approval. */
 export const listRenumbered = (ctx: Context, memberIds: readonly string[]) =>
   ctx.query(sql<{ name: string; phoneMasked: string }>`
     select name, phone_masked from members.member m

@@ -1,4 +1,4 @@
-/** 党员变动: what a decision does to the record of a member, and the ledger from which a year's statistics are explained. */
+/** Membership changes (党员变动): how a decision updates a member's record and the ledger behind the yearly statistics. */
 import type { memberChanges } from '#contract/directory/members'
 import { findNode } from '#modules/directory/organisations'
 import { domainError, type Context, DomainError, type Node, type Services, sql } from '#platform'
@@ -42,15 +42,18 @@ const decisions = {
 
 export interface Decision {
   kind: keyof typeof decisions
-  /** Its legal day, Asia/Shanghai: of an admission that of the branch's meeting, of becoming full the end of the probation. Not after today. */
+  /**
+   * The legal date (Asia/Shanghai), not after today. For admission it is the day of the branch meeting; for full membership, the end of
+   * probation.
+   */
   on: string
-  /** Title or number of the paper. */
+  /** Title or number of the supporting document. */
   paper: string
-  /** Of becoming full, where it was approved after its legal day: until then they had no vote. */
+  /** For full membership approved after its legal date: the member had no vote before this day. */
   approvedOn?: string
 }
 
-/** Can this be decided about somebody who stands so? */
+/** Returns true if the decision applies to a member in this status. */
 export const canHappen = (kind: Decision['kind'] | 'RIGHTS_REST', member: OnFile): boolean =>
   kind === 'RIGHTS_REST' ? hasMembership(member) : decisions[kind][0](member)
 
@@ -84,8 +87,9 @@ async function save(ctx: Context, { county, id: nodeId, path }: Node, memberId: 
 }
 
 /**
- * The one way in which a standing changes: record, affiliation, posts, counts and ledger. Nobody leaves before they came: such a day counts as that of their coming.
- * @param agree waited for once nothing else stands in the way
+ * Applies a status change to the record, affiliation, posts, counts and ledger. Every change of membership status must use it. A departure
+ * dated before the member's arrival counts from the arrival day.
+ * @param agree the approval check, run after all other checks pass
  * @throws DomainError DATES_DISAGREE, ASK_SUPERIOR
  */
 export async function carryOut(
@@ -104,7 +108,7 @@ export async function carryOut(
   if (gain < 0) refuseOffices(ctx, branch, person)
   await agree?.(person)
   const day = gain === 0 ? on : await countsFrom(ctx, county, memberId, on)
-  // Their group may have ended since they left the file.
+  // The member's group may have been dissolved while they were off the roster.
   if (!isInFile(before)) await ctx.query(sql`update members.member set group_id = null where county = ${county} and id = ${memberId}`)
   await save(ctx, branch, memberId, after)
   await noteStage(ctx, { county, memberId, on: day }, before.stage, after.stage)
@@ -116,7 +120,10 @@ export async function carryOut(
   ctx.audit({ operation: 'members.putStanding', county, subjectId: memberId, rows: 1 })
 }
 
-/** One person is on file once. @throws DomainError KIND_NOT_APPLICABLE when they have applied again, with a new record */
+/**
+ * A person may have only one active record.
+ * @throws DomainError KIND_NOT_APPLICABLE if they have applied again and have a new record
+ */
 async function refuseSecondRecord(ctx: Context, county: string, memberId: string): Promise<void> {
   const old = await ctx.find(sql`select from members.member where county = ${county} and id = ${memberId} and former_sealed is not null`)
   if (old === undefined) return
@@ -127,12 +134,12 @@ async function refuseSecondRecord(ctx: Context, county: string, memberId: string
   )
 }
 
-/** By how many the members become more. */
+/** The change in the member count: 1, 0 or -1. */
 export const gainOf = (before: OnFile, after: OnFile): number => Number(isMember(after)) - Number(isMember(before))
 
 /**
- * What was decided about somebody. It asks nobody's agreement, since the procedure that calls it has had it.
- * @throws DomainError NOT_FOUND, KIND_NOT_APPLICABLE when it cannot happen to them as they stand, DATES_DISAGREE, ASK_SUPERIOR
+ * Applies a decision about a member. Requests no approval, because the calling procedure has already obtained it.
+ * @throws DomainError NOT_FOUND, KIND_NOT_APPLICABLE if it does not fit the current status, DATES_DISAGREE, ASK_SUPERIOR
  */
 export async function changeStanding(
   ctx: Context,
@@ -151,7 +158,7 @@ export async function changeStanding(
   if (kind === 'MADE_FULL' && approvedOn > on) await noteRest(ctx, county, memberId, on, addDays(approvedOn, -1))
 }
 
-/** What was said before of these days and later ones holds no more: so rights come back early. */
+/** Records a period without voting rights. Replaces all entries from `from` on, so it can also restore rights early. */
 async function noteRest(ctx: Context, county: string, memberId: string, from: string, until: string): Promise<void> {
   const of = sql`county = ${county} and member_id = ${memberId}`
   await ctx.query(sql`delete from members.rest where ${of} and from_day >= ${from}`)
@@ -159,7 +166,10 @@ async function noteRest(ctx: Context, county: string, memberId: string, from: st
   await ctx.query(sql`insert into members.rest (county, member_id, from_day, until_day) values (${county}, ${memberId}, ${from}, ${until})`)
 }
 
-/** From the one day to the other, both included, they neither vote nor can be elected. Why is not known here. @throws DomainError NOT_FOUND */
+/**
+ * Suspends the rights to vote and be elected, from `from` to `until` inclusive. The reason is not stored here.
+ * @throws DomainError NOT_FOUND
+ */
 export async function letRightsRest(ctx: Context, county: string, memberId: string, from: string, until: string): Promise<void> {
   const member = await lock(ctx, county, memberId)
   await noteRest(ctx, county, memberId, from, until)
@@ -168,7 +178,7 @@ export async function letRightsRest(ctx: Context, county: string, memberId: stri
   ctx.audit({ operation: 'members.putStanding', county, subjectId: memberId, rows: 1 })
 }
 
-/** The day, or the later one on which they last came to the branch or left it. */
+/** Returns the later of `on` and the day on which the member last joined or left a branch. */
 const countsFrom = async (ctx: Context, county: string, memberId: string, on: string): Promise<string> =>
   (
     await ctx.get(sql<{ day: string }>`
@@ -176,7 +186,7 @@ const countsFrom = async (ctx: Context, county: string, memberId: string, on: st
       where county = ${county} and member_id = ${memberId} and (gain <> 0 or kind = 'MOVED_IN')`)
   ).day
 
-/** Somebody may be written down here only after the meeting that admitted them. */
+/** Backdates the affiliation if the person was registered only after the meeting that admitted them. */
 async function wasHereBy(ctx: Context, { county, id }: Node, memberId: string, day: string): Promise<void> {
   const was = await ctx.find(sql`
     select from members.affiliation where county = ${county} and member_id = ${memberId} and organisation_id = ${id} and valid_from <= ${day}::date`)
@@ -184,7 +194,7 @@ async function wasHereBy(ctx: Context, { county, id }: Node, memberId: string, d
 }
 
 /**
- * How far somebody has come who is no member yet, or no more and applies again, from the day on its paper. The same again changes nothing.
+ * Sets the pre-admission stage of an applicant, or of a former member who applies again, from the document's date. Idempotent.
  * @throws DomainError NOT_FOUND, KIND_NOT_APPLICABLE for a member
  */
 export async function setStage(

@@ -1,4 +1,7 @@
-/** 更正: what was entered wrongly is put right. It takes a reason, which stays in the ledger, and the superior, who reads what stood there before. */
+/**
+ * Corrects (更正) a wrongly entered status. It needs a reason, which is stored in the ledger, and approval by the superior, who sees the
+ * old values.
+ */
 import { contacts, memberships, mobilities, putStanding, stages, standingItems } from '#contract/directory/members'
 import type { BodyOf } from '#contract/operation'
 import { type Context, DomainError, type Node, type LocalizedText, type Services, validationError } from '#platform'
@@ -27,7 +30,10 @@ function inWords(item: Item, before: StandingNow, after: StandingNow): Localized
   return { zh: `${zh}由“${was.zh}”改为“${is.zh}”`, en: `${en} from “${was.en}” to “${is.en}”` }
 }
 
-/** What is said as it stands changes nothing. @throws DomainError NOT_FOUND, INVALID without a reason, DATES_DISAGREE, ASK_SUPERIOR, AGREEMENT_NEEDED */
+/**
+ * Corrects status fields. Does nothing if the values are unchanged.
+ * @throws DomainError NOT_FOUND, INVALID without a reason, DATES_DISAGREE, ASK_SUPERIOR, AGREEMENT_NEEDED
+ */
 export async function correct(ctx: Context, services: Services, branch: Node, memberId: string, said: Said): Promise<void> {
   const before = await readStanding(ctx, branch.county, memberId)
   if (before?.organisationId !== branch.id) throw new DomainError('NOT_FOUND')

@@ -1,4 +1,4 @@
-/** How somebody stands on the four axes, and since when. */
+/** A member's current status (stage, membership, contact, mobility) and the related dates. */
 import type { mobilities } from '#contract/directory/members'
 import { type Context, type Node, type RawBuilder, sql } from '#platform'
 import type { checkDates } from './dates.ts'
@@ -9,7 +9,7 @@ export interface StandingNow
   memberId: string
   organisationId: string
   mobility: (typeof mobilities)[number]
-  /** Null unless they are suspended, and the day is known. */
+  /** Null unless the member is suspended and the day is known. */
   suspendedOn: string | null
   /** When they last went abroad, if that is known. */
   abroadOn: string | null
@@ -18,16 +18,16 @@ export interface StandingNow
 const last = (...kinds: string[]) => sql`(
   select max(c.on_day) from members.change c where c.county = m.county and c.member_id = m.id and c.kind = any(${kinds}::text[]))`
 
-/** Whoever was suspended before there was a ledger left the roster on that day. */
+/** For a suspension that predates the ledger, the date is the day on which the affiliation ended. */
 const columns = sql`m.id as "memberId", m.name, m.identity_masked, m.organisation_id, m.stage, m.membership, m.born_on, m.joined_on, m.full_member_on, m.contact,
   m.lost_contact_since, m.mobility, ${last('ABROAD')} as abroad_on, case when m.membership = 'SUSPENDED' then coalesce(${last('SUSPENDED', 'CORRECTED_OUT')},
     (select max(a.valid_to) from members.affiliation a where a.county = m.county and a.member_id = m.id)) end as suspended_on`
 
-/** Locks the record. Undefined where the caller may not see it. */
+/** Locks and reads a member's status. Returns undefined if the caller may not see the member. */
 export const readStanding = (ctx: Context, county: string, memberId: string): Promise<StandingNow | undefined> =>
   ctx.find(sql<StandingNow>`select ${columns} from members.member m where m.county = ${county} and m.id = ${memberId} for update of m`)
 
-/** Whom the records of these branches may speak of: all who are on file there or ever were, as far as the caller sees them. */
+/** Lists the current and former members of these branches that the caller may see. Branch records can refer to any of them. */
 export const listEver = (
   ctx: Context,
   county: string,
@@ -38,7 +38,11 @@ export const listEver = (
       select id from members.member where county = ${county} and organisation_id = any(${branchIds}::uuid[])
       union select member_id from members.affiliation where county = ${county} and organisation_id = any(${branchIds}::uuid[]))`)
 
-/** Members of a branch who are out of contact, suspended or not; those who work away are followed by their registration until then. @param and SQL about `m` */
+/**
+ * Lists a branch's members who are out of contact, including suspended ones. Until suspension, a floating member is tracked by their
+ * registration.
+ * @param and an extra SQL condition on `m`
+ */
 export const listLost = (ctx: Context, { county, id }: Node, and: RawBuilder<unknown>): Promise<StandingNow[]> =>
   ctx.query(sql<StandingNow>`
     select ${columns} from members.member m where m.county = ${county} and m.organisation_id = ${id} and m.contact = 'LOST_CONTACT'

@@ -7,7 +7,7 @@ type Input = Pick<BodyOf<typeof putMember>, 'stage' | 'bornOn' | 'joinedOn' | 'f
   Partial<Pick<BodyOf<typeof putMember>, 'branchSince'>>
 type Disagreement = readonly [wrong: boolean, field: keyof Input, zh: string, en: string]
 
-/** What has happened already when it is written down. */
+/** Dates that must not be in the future. */
 const ahead = [
   ['bornOn', '出生日期', 'birth'],
   ['branchSince', '进入当前党支部日期', 'coming to the branch'],
@@ -16,7 +16,10 @@ const ahead = [
   ['lostContactSince', '失去联系日期', 'losing contact'],
 ] as const
 
-/** @param today the legal date, Asia/Shanghai. @throws DomainError DATES_DISAGREE naming every date that is wrong */
+/**
+ * @param today the legal date, Asia/Shanghai
+ * @throws DomainError DATES_DISAGREE, listing every invalid date
+ */
 export function checkDates(input: Input, today: string): void {
   const { stage, bornOn, joinedOn, fullMemberOn, contact, lostContactSince } = input
   const isMember = stage === 'FULL' || stage === 'PROBATIONARY'

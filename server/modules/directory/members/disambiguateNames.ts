@@ -1,4 +1,4 @@
-/** Two people of one name in one branch: 王伟（第一党小组） and 王伟（第二党小组）. */
+/** Distinguishes members of a branch who have the same name: 王伟（第一党小组） and 王伟（第二党小组）. */
 import { namesOf } from '#modules/directory/organisations'
 import { type Context, type LocalizedText, sql } from '#platform'
 
@@ -10,8 +10,8 @@ interface Person {
 }
 
 /**
- * What tells those of the same name apart: their groups, or else the years they were born in.
- * @param tellsYears may the reader know when others were born? Fellow members may not
+ * Returns a distinguishing label for each namesake: their group, or else their birth year.
+ * @param tellsYears whether the reader may see birth years; ordinary members may not
  */
 export async function apart(
   ctx: Context,

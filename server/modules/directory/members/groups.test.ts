@@ -1,4 +1,4 @@
-/** Given a branch: its secretary sets up 党小组, moves members between them and ends one, without anybody above. */
+/** A branch secretary creates groups (党小组), moves members between them and dissolves one, without a superior's approval. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { listGroups, putGroup } from '#contract/directory/groups'
@@ -34,8 +34,7 @@ const inside = async (groupId: string) =>
     .map(({ id }) => id)
 const [first, second, meeting] = [randomUUID(), randomUUID(), randomUUID()]
 
-// Was: only the township founded a group, by document; the secretary found no way and no word about it.
-test('the secretary founds a group; its leader calls its meeting, and its members are told', async () => {
+test('creating a group gives its leader a post and notifies its members, who form its meeting roster', async () => {
   const [leaderId = '', memberId = '', other = ''] = people
   const [leader, member] = [
     await testApp.signIn('MEMBER', branch, { memberId: leaderId, name: '白世志' }),
@@ -61,7 +60,7 @@ test('the secretary founds a group; its leader calls its meeting, and its member
   await secretary.call(notifyGathering, { params })
   expect((await secretary.call(getGathering, { params })).roster).toHaveLength(3)
 
-  // Whoever moves on is expected there no more, and days before today keep their groups.
+  // A member who moves is no longer expected at the meeting. Past days keep their groups.
   await put(second, '第二党小组', [other])
   await testApp.catchUp()
   expect([await inside(first), await inside(second)]).toEqual([expect.arrayContaining([leaderId, memberId]), [other]])
@@ -71,8 +70,8 @@ test('the secretary founds a group; its leader calls its meeting, and its member
   expect(before.items.find(({ id }) => id === other)?.groupId ?? null).toBeNull()
 })
 
-// Was: two who had the same list before them; whoever saved last took out again whom the other had just put in.
-test('a list that somebody else has changed since is not written over', async () => {
+// Guards against a lost update when two users edit the same member list.
+test('saving a member list from a stale version is rejected', async () => {
   const [, , , fourth = '', fifth = ''] = people
   const groupId = randomUUID()
   await put(groupId, '流动党小组', [fourth])
@@ -87,14 +86,14 @@ test('a list that somebody else has changed since is not written over', async ()
   await put(groupId, '流动党小组', [fourth, fifth])
   expect((await ask([fourth, fifth])).status, 'the same again').toBe(200)
   expect((await ask([fourth])).body).toMatchObject({ code: 'STALE_VERSION' })
-  // Another group has taken somebody over.
+  // Moving a member to another group also changes this group's version.
   const seen = await versionOf(groupId)
   await put(second, '第二党小组', [fifth])
   expect((await ask([fourth, fifth], seen)).body).toMatchObject({ code: 'STALE_VERSION' })
   await put(groupId, '流动党小组', [], null, true)
 })
 
-test('names are told apart, nobody from elsewhere comes in, and an ended group lets its people and its meetings go', async () => {
+test('rejects duplicate names and outsiders; dissolving a group releases its members and cancels its meetings', async () => {
   const [stranger = ''] = await testApp.addMembers('乙村党支部', 1)
   const refused = async (body: { name: string; memberIds: string[]; leaderId?: string }) =>
     (await secretary.ask(putGroup, { params: { organisationId: organisationId(), groupId: randomUUID() }, body })).body
@@ -106,7 +105,7 @@ test('names are told apart, nobody from elsewhere comes in, and an ended group l
   expect(await put(first, '第一党小组', [], null, true)).toMatchObject({ items: [{ id: second }] })
   await testApp.catchUp()
   expect(await inside(first)).toEqual([])
-  // Was: a meeting of a group that had ended stayed on the calendar, with nobody expected.
+  // Otherwise the meeting would stay on the calendar with an empty roster.
   const { state } = await secretary.call(getGathering, { params: { organisationId: organisationId(), gatheringId: meeting } })
   expect(state).toBe('CANCELLED')
 })

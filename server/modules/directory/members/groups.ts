@@ -1,4 +1,4 @@
-/** 党小组: who is in which group of a branch, and who leads it. Days before today keep their groups. */
+/** Members and leaders of a branch's groups (党小组). Changes apply from today and do not affect past days. */
 import type { z } from 'zod'
 import type { Groups, putGroup } from '#contract/directory/groups'
 import type { BodyOf } from '#contract/operation'
@@ -24,11 +24,14 @@ import { apart } from './disambiguateNames.ts'
 import { rosterOf } from './roster.ts'
 import { holdsMembers, holdsNone } from './write.ts'
 
-/** The same for the same group: members come and go in many ways, and each of them is a change. */
+/** The version is a hash of the group's content, because many different operations change its members. */
 const versionOf = ({ name, leaderId, memberIds }: Pick<BodyOf<typeof putGroup>, 'name' | 'leaderId' | 'memberIds'>): string =>
   hashOf([name, leaderId, memberIds.toSorted()]).toString('base64url')
 
-/** The groups of a branch and everybody who could be in one. @throws DomainError KIND_NOT_APPLICABLE */
+/**
+ * Lists a branch's groups and all members who can be assigned to one.
+ * @throws DomainError KIND_NOT_APPLICABLE
+ */
 export async function list(ctx: Context, branch: Node): Promise<z.output<typeof Groups>> {
   if (!holdsMembers(branch.kind)) throw holdsNone(branch.name)
   const [groups, people] = await Promise.all([groupsOf(ctx, branch.id), rosterOf(ctx, branch)])
@@ -46,7 +49,7 @@ export async function list(ctx: Context, branch: Node): Promise<z.output<typeof 
 }
 
 /**
- * Sets up a group of this branch, or changes it, in one go. The same again changes nothing.
+ * Creates, updates or dissolves a group, including its members and leader. Idempotent.
  * @throws DomainError KIND_NOT_APPLICABLE, INVALID, ID_TAKEN, STALE_VERSION, CHANGE_NOT_POSSIBLE
  */
 export async function put(ctx: Context, services: Services, branch: Node, groupId: string, input: BodyOf<typeof putGroup>): Promise<void> {
@@ -83,10 +86,10 @@ export async function put(ctx: Context, services: Services, branch: Node, groupI
   ctx.after(() => services.forget())
 }
 
-/** From today on these members are in this group of the branch, or in none. */
+/** Assigns members to a group from today; null removes them from their group. */
 async function place(ctx: Context, branch: Node, memberIds: readonly string[], groupId: string | null): Promise<void> {
   const { id: organisationId, county, path } = branch
-  // The hash of what was last registered no longer fits.
+  // Clear the idempotency hash, because the record no longer matches the last request.
   await ctx.query(sql`
     update members.member set group_id = ${groupId}, content_hash = ''::bytea, version = version + 1
     where county = ${county} and id = any(${memberIds}::uuid[]) and organisation_id = ${organisationId}`)
@@ -96,7 +99,10 @@ async function place(ctx: Context, branch: Node, memberIds: readonly string[], g
   }
 }
 
-/** Whoever leads a group calls its meetings and writes their records; who led it before does so no more. Without an account the branch does it. */
+/**
+ * Moves the GROUP_LEADER post, which plans and records group meetings, to the new leader. If the leader has no account, the branch does
+ * that work.
+ */
 async function giveToLeader(ctx: Context, services: Services, group: Node, leaderId: string | null): Promise<void> {
   const role = 'GROUP_LEADER'
   const held = await subjectsAt(ctx, group.id, role)
@@ -105,7 +111,7 @@ async function giveToLeader(ctx: Context, services: Services, group: Node, leade
   if (leaderId === null || held.length > former.length) return
   const accountId = (await accountsOf(ctx, [leaderId])).get(leaderId)
   if (accountId === undefined) return
-  // The 三员 have no office beside theirs.
+  // System, security and audit administrators (三员) may not have another office.
   if ((await services.identity.posts(ctx, accountId)).some((post) => apartFromOffices.includes(post.role))) return
   const postId = await services.identity.putPost(ctx, { accountId, role, nodeId: group.id })
   if (accountId === ctx.account.id) return
@@ -122,7 +128,7 @@ async function giveToLeader(ctx: Context, services: Services, group: Node, leade
   })
 }
 
-/** Whoever comes to a group hears which, and who leads it. */
+/** Notifies new members of their group and its leader. */
 async function tellNewcomers(ctx: Context, group: Node, memberIds: readonly string[], leader: string | undefined): Promise<void> {
   const accounts = [...(await accountsOf(ctx, memberIds)).values()].filter((id) => id !== ctx.account.id)
   await notifyAll(ctx, accounts, {

@@ -1,7 +1,7 @@
-/** Since when somebody belongs: the day the admission meeting passed. */
+/** A member's joining date: the day on which the branch meeting approved the admission. */
 import { type Context, type Node, Scope, sql } from '#platform'
 
-/** Members of this branch whose 入党时间 is on record, in the order of their names. Source: MEM-JOIN-DATE. */
+/** Lists the branch's members who have a joining date (入党时间), ordered by name. Source: MEM-JOIN-DATE. */
 export function joinedIn(ctx: Context, branch: Node): Promise<{ memberId: string; name: string; joinedOn: string }[]> {
   return ctx.query(sql<{ memberId: string; name: string; joinedOn: string }>`
     select id as "memberId", name, joined_on from members.member m

@@ -1,23 +1,23 @@
-/** The ledger of changes: one row for each thing that happened to a member. */
+/** The ledger of membership changes, with one row per change. */
 import type { memberChanges } from '#contract/directory/members'
 import { type Context, sql } from '#platform'
 
 export interface Change {
   county: string
   memberId: string
-  /** The branch in whose numbers it counts. */
+  /** The branch whose statistics include the change. */
   organisationId: string
-  /** From which day it counts, Asia/Shanghai. */
+  /** The effective day, Asia/Shanghai. */
   on: string
   kind: (typeof memberChanges)[number]
-  /** By how many the members of that branch become more: 1, 0 or -1. Applicants and suspended members are not counted. */
+  /** The change in the branch's member count: 1, 0 or -1. Applicants and suspended members are not counted. */
   gain: number
-  /** Of a move: the other branch, if it is in the province. */
+  /** For a transfer: the other branch, if it is in the province. */
   otherId?: string | null
   paper?: string
 }
 
-/** Writes it down, and changes nothing else. */
+/** Appends a ledger row. Does not update the member's record. */
 export async function noteChange(ctx: Context, change: Change): Promise<void> {
   const { county, memberId, organisationId, on, kind, gain, otherId = null, paper = '' } = change
   await ctx.query(sql`
@@ -25,7 +25,7 @@ export async function noteChange(ctx: Context, change: Change): Promise<void> {
     values (${county}, ${memberId}, ${organisationId}, ${on}, ${kind}, ${gain}, ${otherId}, ${paper})`)
 }
 
-/** A stage before admission that somebody leaves stays on their record, so that a year counts them as they were at its end. */
+/** Records the end of a pre-admission stage, so that yearly statistics can use the stage at the end of each year. */
 export async function noteStage(
   ctx: Context,
   { county, memberId, on }: Pick<Change, 'county' | 'memberId' | 'on'>,

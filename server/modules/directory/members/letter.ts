@@ -1,4 +1,4 @@
-/** A member as a letter of introduction tells of them, and one who comes with such a letter from outside the province. */
+/** Member data for a letter of introduction, and registration of a member who arrives with one from outside the province. */
 import { randomUUID } from 'node:crypto'
 import { MemberInput } from '#contract/directory/members'
 import { type Context, type Node, type Services, sql } from '#platform'
@@ -16,13 +16,19 @@ interface Introduced {
   fullMemberOn: string | null
 }
 
-/** The numbers are still sealed. @throws DomainError NOT_FOUND outside the caller's walls */
+/**
+ * Loads the data for a letter. The identity and phone numbers stay encrypted.
+ * @throws DomainError NOT_FOUND if row-level security hides the member
+ */
 export const introduced = (ctx: Context, county: string, memberId: string) =>
   ctx.get(sql<Introduced & { identityMasked: string; identitySealed: Buffer; phoneSealed: Buffer | null }>`
     select name, gender, ethnicity, education, born_on, stage, joined_on, full_member_on, identity_masked, identity_sealed, phone_sealed
     from members.member where county = ${county} and id = ${memberId}`)
 
-/** From today on they belong to this branch, as somebody who has moved in. @throws DomainError IDENTITY_NUMBER_TAKEN, DATES_DISAGREE */
+/**
+ * Registers an incoming member in this branch from today, recorded as a transfer.
+ * @throws DomainError IDENTITY_NUMBER_TAKEN, DATES_DISAGREE
+ */
 export async function transferIn(
   ctx: Context,
   services: Services,

@@ -1,4 +1,4 @@
-/** Members of an organisation and those below it, today or on a day. */
+/** Lists the members of an organisation and its descendants, today or on a past day. */
 import type { QueryOf } from '#contract/operation'
 import type { listMembers } from '#contract/directory/members'
 import { type Context, isDay, isId, type Node, pageBy, type RawBuilder, Scope, sql, invalidCursor } from '#platform'
@@ -7,7 +7,7 @@ import { isCounted } from './tallies.ts'
 
 type Query = QueryOf<typeof listMembers>
 
-/** Where the last page ended: the value sorted by, and the id. */
+/** Decodes a page cursor into the last row's sort key and ID. */
 function decode(cursor: string, sort: Query['sort']): [key: string, id: string] {
   const [key, id] = Buffer.from(cursor, 'base64url').toString().split('~')
   const isKey = sort === 'name' ? key !== undefined && !key.includes('\0') : isDay(key)
@@ -15,16 +15,13 @@ function decode(cursor: string, sort: Query['sort']): [key: string, id: string] 
   throw invalidCursor()
 }
 
-/**
- * SQL: does the column begin with this? As a range and not as `like`: row-level security lets an index be used only by comparisons that are known
- * to tell nothing of the rows they reject.
- */
+/** SQL: a prefix match. Uses a range instead of `like`, because under row-level security only leakproof operators can use an index. */
 const begins = (column: RawBuilder<unknown>, typed: string) =>
   sql`(${column} collate "C" >= ${typed} and ${column} collate "C" < ${`${typed}\u{10ffff}`})`
 
 /**
- * SQL: members as a relation `m`; with a day, those who belonged to this subtree on it, under the organisation of that day.
- * Those of the whole tree and of a county are read along an index of their own, in its order.
+ * SQL: the subtree's members as relation `m`. With `asOf`, the members on that day, each with the organisation of that day.
+ * Queries for the whole tree and for a county each use a dedicated index that gives the sort order.
  */
 function source(node: Node, asOf: string | undefined): RawBuilder<unknown> {
   const scope = new Scope(node.path)
@@ -43,22 +40,22 @@ function source(node: Node, asOf: string | undefined): RawBuilder<unknown> {
       'IN_CONTACT', 'RESIDENT', joined_on, '{}', '', null from members.gone(${node.path}, ${asOf})) m`
 }
 
-/** Does it stand on the third level of the tree, as counties do? */
+/** Returns true for a node on the third level of the tree, where counties are. */
 const isCounty = ({ path }: Node): boolean => path.length === 27
 
-/** The dots with which 阿卜杜热合曼·买买提依明 is written. */
+/** Separator dots used in names such as 阿卜杜热合曼·买买提依明. */
 export const nameDots = '·•・‧.．∙⋅'
 const beside = new RegExp(`[${nameDots}\\s]`, 'g')
 
-/** As `plain` in the table: 阿卜杜热合曼·买买提依明 is written with many dots, and often without one. */
+/** Removes dots and spaces, as the column members.member.plain does. Users write 阿卜杜热合曼·买买提依明 with different dots or none. */
 export const plain = (typed: string): string => typed.replaceAll(beside, '')
 
-/** Characters are looked for in names only, letters also in how these are spelt. */
+/** Latin letters also match pinyin and initials. Chinese characters match only the name. */
 const isSpelling = (typed: string): boolean => /^[a-z]/i.test(typed)
 
 /**
- * SQL: what was typed as conditions that no member meets twice, each with an index of its own; none when nothing was. It begins a name, or the name
- * as it is spelt, or its initials.
+ * SQL: conditions that match the search text as a prefix of the name, pinyin or initials. They are mutually exclusive and each has its own
+ * index. Empty for an empty search.
  */
 function matches(typed: string): RawBuilder<unknown>[] {
   if (typed === '') return []
@@ -69,13 +66,13 @@ function matches(typed: string): RawBuilder<unknown>[] {
   return [spelt, sql`${initials} and not ${spelt}`, sql`${name} and not ${spelt} and not ${initials}`]
 }
 
-/** SQL: what the list is in order of. People found by the characters of their name stand in the order of these, which is that of its index. */
+/** SQL: the sort key. A search by Chinese characters sorts by the name itself, to match its index. */
 function keyOf(sort: Query['sort'], typed: string): RawBuilder<unknown> {
   if (sort === 'joinedOn') return sql`coalesce(m.joined_on, '9999-12-31'::date)`
   return typed === '' || isSpelling(typed) ? sql`m.pinyin` : sql`m.plain`
 }
 
-/** Members of this node and below, sorted and paged by key; counts come from the tallies unless a filter asks for less. */
+/** Lists the members of a subtree with keyset pagination. Without filters, the totals come from the tallies. */
 export async function list(ctx: Context, node: Node, query: Query) {
   const scope = new Scope(node.path)
   const { asOf, stage, membership, mobility, sort, limit } = query
@@ -87,7 +84,7 @@ export async function list(ctx: Context, node: Node, query: Query) {
     ...(membership === undefined ? [] : [sql`m.membership = ${membership}`]),
     ...(mobility === undefined ? [] : [sql`m.mobility = ${mobility}`]),
   ]
-  // Elsewhere the size of the scope decides how the list is read.
+  // For other nodes, the best query plan depends on the size of the scope.
   if (asOf === undefined && (node.parentId === null || isCounty(node))) ctx.keepPlans()
   const from = source(node, asOf)
   const found = matches(typed)
@@ -106,7 +103,7 @@ export async function list(ctx: Context, node: Node, query: Query) {
   return { items: items.map(({ key: _key, ...row }) => presentRow(ctx, row)), next, ...totals }
 }
 
-/** SQL: the same question for each condition, one after another. */
+/** SQL: `union all` of the same query for each condition. */
 const united = (wheres: readonly RawBuilder<unknown>[], ask: (where: RawBuilder<unknown>) => RawBuilder<unknown>) =>
   sql.join(
     wheres.map((where) => sql`(${ask(where)})`),
@@ -120,7 +117,7 @@ interface Totals {
   more: boolean
 }
 
-/** What is found is counted no further than this: nobody reads so many. Whoever gets so many for a name types another letter. */
+/** Counting stops at these limits. Users do not read that many rows; they refine the search instead. */
 const countedAtMost = { byName: 200, filtered: 10_000 }
 
 function countFound(ctx: Context, from: RawBuilder<unknown>, wheres: readonly RawBuilder<unknown>[], most: number) {
@@ -134,7 +131,7 @@ function countFound(ctx: Context, from: RawBuilder<unknown>, wheres: readonly Ra
     from (select * from (${some}) m limit ${most + 1}) m`)
 }
 
-/** Sums of the tallies inside a scope. Whose rights are suspended does not vote; they are few. */
+/** Sums the tallies in a scope. `counts` is the number of voters: full members minus the few whose rights are suspended. */
 const tally = (ctx: Context, scope: Scope) =>
   ctx.get(sql<Totals>`
     select total, "full", "full" - suspended as counts, false as more from

@@ -1,4 +1,4 @@
-/** Given two counties with a few branches: members are registered, changed, found, and see who looked at them. */
+/** With two counties and a few branches: registering, updating and finding members, and the access log that members see. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { BodyIn } from '#contract/operation'
@@ -23,7 +23,7 @@ beforeAll(async () => {
 afterAll(() => testApp.close())
 
 let numbers = 0
-/** Born in 1900 in no county: nobody's number. */
+/** Returns a unique fake identity number: birth year 1900 and no real county. */
 function number(): string {
   numbers += 1
   const digits = `53000019001231${String(numbers).padStart(3, '0')}`
@@ -64,8 +64,8 @@ const totals = async (branch: string, by: Person) => {
   return { total, full, counts }
 }
 
-// Was: the branch wrote down the new number, and only the old one went on opening the account: whoever had lost it was locked out for ever.
-test('with a new number on record the member signs in, once the superior has agreed', async () => {
+// Otherwise a member who lost the old number would be locked out permanently.
+test('a new phone number becomes the sign-in number after the superior approves', async () => {
   const [old, now] = ['19900000088', '19900000089']
   const body = someone({ phone: old })
   const id = await register(body)
@@ -79,7 +79,7 @@ test('with a new number on record the member signs in, once the superior has agr
   await withApproval(await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委'), () => secretary.call(putMember, change))
   const opened = (phone: string) => testApp.inside(async (ctx) => (await identity.findAccount(ctx, phone))?.id)
   expect([await opened(now), await opened(old)]).toEqual([account, undefined])
-  // Or a branch and one person above would take over whoever sits higher still.
+  // Otherwise a branch and one approver could take over the account of a higher official.
   const node = testApp.node('省委')
   const higher = { id: randomUUID(), accountId: account, role: 'SECURITY_ADMIN' as const, nodeId: node.id, from: '2026-01-01', until: null }
   await testApp.inside((ctx) => identity.putPost(ctx, { ...higher, grantedBy: null }))
@@ -87,8 +87,8 @@ test('with a new number on record the member signs in, once the superior has agr
   expect(await secretary.refusal(putMember, again)).toMatchObject({ code: 'ASK_SUPERIOR', fields: [{ path: 'body.phone' }] })
 })
 
-// Was: a secretary alone, or the clerk, wrote their own second number into the file of somebody with a seat in the township committee, and signed in as them.
-test('the first number of whoever has a seat, here or above, takes a second person, whoever writes it; so does their name', async () => {
+// Otherwise one user could enter their own spare number in a committee member's record and sign in as that member.
+test('setting the first phone number or the name of a committee member needs a second approver, for any editor', async () => {
   const body = someone({ name: '罗正明', phone: null })
   const id = await register(body)
   const town = testApp.node('甲镇党委')
@@ -106,12 +106,12 @@ test('the first number of whoever has a seat, here or above, takes a second pers
   const detail = expect.stringMatching(/改为罗正民.*199\*{4}0093/) as string
   expect(await secretary.refusal(putMember, renamed)).toMatchObject({ code: 'AGREEMENT_NEEDED', detail })
   expect(await withApproval(clerk, () => secretary.call(putMember, renamed))).toMatchObject({ name: '罗正民', signIn: 'READY' })
-  // What the clerk asked for waits no longer.
+  // Withdraw the clerk's pending approval request.
   await testApp.inside((ctx) => ctx.query(sql`update platform.agreement set state = 'WITHDRAWN' where state = 'ASKED'`))
 })
 
-// Was: 盘文亮 was given 刀玉香's number without a question, and “ring them” rang the wrong one.
-test('a number that another member of the branch left is asked about, and may stay', async () => {
+// A mistyped number would make the call button ring the wrong member.
+test('a phone number that another member uses is rejected until it is confirmed as shared', async () => {
   const phone = '19900000091'
   const one = someone({ name: '刀玉香', phone, sharesPhone: false })
   const id = await register(one)
@@ -123,7 +123,7 @@ test('a number that another member of the branch left is asked about, and may st
 })
 
 describe('registering', () => {
-  test('numbers are kept masked; the branch counts one more', async () => {
+  test('masks and encrypts personal numbers, and increments the branch count', async () => {
     const before = await totals('甲村党支部', secretary)
     const body = someone()
     const id = await register(body)
@@ -141,7 +141,7 @@ describe('registering', () => {
     expect(sealed).not.toContain(body.identityNumber)
   })
 
-  test('the same request twice, one after the other or at once, is one member and one event', async () => {
+  test('a repeated request, sequential or concurrent, creates one member and one event', async () => {
     const [id, body] = [randomUUID(), someone()]
     await register(body, id)
     await register(body, id)
@@ -153,7 +153,7 @@ describe('registering', () => {
     }
   })
 
-  test('a change names the version last seen; an older one is refused and nothing is written', async () => {
+  test('an update with a stale or missing version is rejected and writes nothing', async () => {
     const body = someone()
     const id = await register(body)
     await register({ ...body, work: '村主任', version: 1 }, id)
@@ -168,7 +168,7 @@ describe('registering', () => {
     )
   })
 
-  test('a wrong identity number says what is wrong; a date of the number that differs from the declared one does not matter', async () => {
+  test('an invalid identity number is explained; its birth date may differ from the declared one', async () => {
     const refuse = (identityNumber: string) =>
       secretary.refusal(putMember, { params: within('甲村党支部', randomUUID()), body: someone({ identityNumber }) })
     expect(await refuse('530000190001010003')).toMatchObject({
@@ -182,7 +182,7 @@ describe('registering', () => {
       await register(someone({ identityNumber, bornOn: '1990-01-01' }))
   })
 
-  test('a number registered in another county is refused, and it is not said to whom it belongs', async () => {
+  test('an identity number registered in another county is rejected without revealing its owner', async () => {
     const body = someone()
     await register(body)
     const refused = await elsewhere.refusal(putMember, { params: within('丙村党支部', randomUUID()), body: { ...body, name: '另一人' } })
@@ -190,7 +190,7 @@ describe('registering', () => {
     expect(JSON.stringify(refused)).not.toContain('甲村')
   })
 
-  test('two counties that register the same number at the same moment: one of them is refused', async () => {
+  test('when two counties register the same identity number concurrently, one is rejected', async () => {
     const body = someone()
     const answers = await Promise.all([
       secretary.ask(putMember, { params: within('甲村党支部', randomUUID()), body }),
@@ -199,7 +199,7 @@ describe('registering', () => {
     expect(answers.map((answer) => answer.status).toSorted((a, b) => a - b)).toEqual([200, 409])
   })
 
-  test('an id that stands for a member of another county is refused', async () => {
+  test('a member ID used in another county is rejected', async () => {
     const id = await register(someone())
     expect(await elsewhere.refusal(putMember, { params: within('丙村党支部', id), body: someone() })).toMatchObject({ code: 'ID_TAKEN' })
   })
@@ -213,13 +213,13 @@ describe('registering', () => {
     [{ stage: 'PROBATIONARY' as const }, ['body.fullMemberOn']],
     [{ lostContactSince: '2026-01-01' }, ['body.lostContactSince']],
     [{ contact: 'LOST_CONTACT' as const }, ['body.lostContactSince']],
-  ])('dates that disagree are named: %j', async (more, paths) => {
+  ])('inconsistent dates are reported by field: %j', async (more, paths) => {
     const refused = await secretary.refusal(putMember, { params: within('甲村党支部', randomUUID()), body: someone(more) })
     expect(refused).toMatchObject({ status: 400, code: 'DATES_DISAGREE' })
     expect(refused.fields.map((field) => field.path)).toEqual(paths)
   })
 
-  test('a committee holds no members, and a group must belong to the branch', async () => {
+  test('members cannot be registered at a committee, or in a group outside the branch', async () => {
     const admin = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委')
     const params = { organisationId: testApp.node('甲镇党委').id, memberId: randomUUID() }
     expect(await admin.refusal(putMember, { params, body: someone() })).toMatchObject({ status: 409, code: 'KIND_NOT_APPLICABLE' })
@@ -230,7 +230,7 @@ describe('registering', () => {
     expect(refused).toMatchObject({ code: 'INVALID', fields: [{ path: 'body.groupId' }] })
   })
 
-  test('those on probation, those without membership and those whose rights are suspended do not count in a vote', async () => {
+  test('probationary members, non-members and members with suspended rights are not counted as voters', async () => {
     const before = await totals('甲村党支部', secretary)
     await register(someone({ stage: 'PROBATIONARY', fullMemberOn: null }))
     await register(someone({ membership: 'SUSPENDED' }))
@@ -245,8 +245,8 @@ describe('registering', () => {
   })
 })
 
-describe('finding', () => {
-  test('by the beginning of the name, of pinyin or of initials; pages hold everybody once in either order', async () => {
+describe('searching', () => {
+  test('matches a prefix of the name, pinyin or initials; paging returns each member once in both sort orders', async () => {
     const branch = testApp.node('乙村党支部')
     const ids = await testApp.addMembers(branch, 25)
     const reader = await testApp.signIn('RECORDER', branch)
@@ -271,8 +271,8 @@ describe('finding', () => {
     }
   })
 
-  // Was: 曾志强 was found by “ceng” only, and a name with another dot, or without one, by nobody.
-  test('by surnames as they are read, and with any dot in a name or none', async () => {
+  // For example, the surname 曾 is read "zeng", not "ceng".
+  test('uses surname readings for pinyin and ignores dots in names', async () => {
     for (const name of ['曾志强', '单晓梅', '仇大山', '解小平', '阿卜杜热合曼·买买提依明']) await register(someone({ name }))
     const found = async (q: string) =>
       (await secretary.call(listMembers, { params: { organisationId: testApp.node('甲村党支部').id }, query: { q } })).items.map(
@@ -290,7 +290,7 @@ describe('finding', () => {
       expect(await found(q), q).toEqual([name])
   })
 
-  test('exactly, by identity number or telephone, and only inside the own scope', async () => {
+  test("finds an exact identity or phone number, only in the caller's scope", async () => {
     const body = someone({ name: '刀玉香', phone: '19900000077' })
     const id = await register(body)
     const ids = async (by: Person, what: BodyIn<typeof findMember>) =>
@@ -301,7 +301,7 @@ describe('finding', () => {
     expect(await secretary.refusal(findMember, { body: {} })).toMatchObject({ status: 400 })
   })
 
-  test('by the characters, the spelling or the initials a name begins with, also one that begins with letters', async () => {
+  test('matches a name that starts with a Latin letter, by prefix only', async () => {
     const id = await register(someone({ name: 'K·古丽', phone: '19900000078' }))
     const found = async (q: string) =>
       (await secretary.call(listMembers, { params: { organisationId: testApp.node('甲村党支部').id }, query: { q } })).items.map(
@@ -311,7 +311,7 @@ describe('finding', () => {
     expect(await found('古丽')).toEqual([])
   })
 
-  test('each page is planned for the scope it is asked for, however often: a plan for any scope reads a province to show a branch', async () => {
+  test('always uses a custom query plan for a branch, because a generic plan would scan the province', async () => {
     const ask = () => secretary.call(listMembers, { params: { organisationId: testApp.node('甲村党支部').id } })
     for (let n = 0; n < 10; n += 1) await ask()
     const { pool } = testApp.app
@@ -331,7 +331,7 @@ describe('finding', () => {
     expect(plans.generic).toBe(0)
   })
 
-  test('members of another branch are not found, whatever the address says', async () => {
+  test('a member of another branch returns 404 with either organisation ID in the URL', async () => {
     const id = await register(someone())
     for (const branch of ['甲村党支部', '丙村党支部']) {
       expect(await elsewhere.refusal(getMember, { params: within(branch, id) })).toMatchObject({ status: 404 })
@@ -339,7 +339,7 @@ describe('finding', () => {
     expect(await elsewhere.refusal(revealIdentity, { params: within('丙村党支部', id), purpose: '核对' })).toMatchObject({ status: 404 })
   })
 
-  test('behind the queries row-level security shows nothing without a scope, and only the own scope with one', async () => {
+  test("row-level security shows no rows without a scope, and only the scope's rows with one", async () => {
     const pool = openPool(testApp.url, 'app', 1)
     try {
       const counted = sql<{ n: number; paths: string[] }>`select count(*)::int as n, array_agg(distinct path) as paths from members.member`
@@ -347,7 +347,7 @@ describe('finding', () => {
       const node = testApp.node('丙村党支部')
       const post = { id: randomUUID(), role: 'BRANCH_SECRETARY' as const, node, from: '2020-01-01', until: null }
       const seen = () => transact(pool, (ctx) => ctx.get(counted), { caller: { account: null, post, purpose: null, language: 'zh' } })
-      // Others of this file may have registered somebody here.
+      // Other tests in this file may have registered members here.
       const { n } = await seen()
       await testApp.addMembers(node, 2)
       expect(await seen()).toEqual({ n: n + 2, paths: [node.path] })
@@ -357,9 +357,9 @@ describe('finding', () => {
   })
 })
 
-describe('looking', () => {
-  // Was: a file of more than 1,000 rows took two people, and 28,000 members were read page by page by one.
-  test('page by page nobody reads a province; the same page again is no more', async () => {
+describe('reading personal data', () => {
+  // Exporting more than 1,000 rows needs two people, and paging must not bypass that.
+  test('reading many pages is rate-limited; rereading a page does not count', async () => {
     await testApp.addMembers('丙村党支部', 200)
     const reader = await testApp.signIn('COMMITTEE_ADMIN', '乙镇党委', { name: '勤快人' })
     const params = { organisationId: testApp.node('丙村党支部').id }
@@ -372,7 +372,7 @@ describe('looking', () => {
     expect([answers.indexOf(429), answers.at(-1), (await page(0)).status]).toEqual([25, 429, 200])
   })
 
-  test('a full number needs a purpose; the person sees who looked, in which post and why', async () => {
+  test('revealing a full number needs a purpose; the member sees the reader, post and purpose', async () => {
     const body = someone({ name: '盘文亮' })
     const id = await register(body)
     expect(await secretary.refusal(revealIdentity, { params: within('甲村党支部', id) })).toMatchObject({ code: 'PURPOSE_NEEDED' })
@@ -380,7 +380,7 @@ describe('looking', () => {
       identityNumber: body.identityNumber,
       phone: body.phone,
     })
-    // Was: whoever only rang somebody was sent their identity number too.
+    // Revealing a phone number must not also return the identity number.
     const rung = await secretary.call(revealPhone, { params: within('甲村党支部', id), purpose: '打电话' })
     expect(rung).toEqual({ phone: body.phone })
     const person = await testApp.signIn('MEMBER', '甲村党支部', { memberId: id, name: '盘文亮' })
@@ -398,8 +398,8 @@ describe('looking', () => {
   })
 })
 
-describe('belonging', () => {
-  test('members follow a branch that is merged; who belonged where on a day before stays known', async () => {
+describe('affiliation', () => {
+  test('members move with a merged branch, and past days keep the old affiliation', async () => {
     const into = testApp.node('乙村党支部')
     const department = await testApp.signIn('ORG_DEPARTMENT', '省委')
     const today = dayOf(new Date())
@@ -445,8 +445,7 @@ describe('belonging', () => {
   })
 })
 
-// Seen to fail as it was: any id and any name were listed as the secretary of a branch.
-test('a committee is seated with members one looks after, under the names on record', async () => {
+test("committee seats accept only the organisation's members, and use their recorded names", async () => {
   const memberId = await register(someone({ name: '普秀兰' }))
   const [stranger = ''] = await testApp.addMembers('丙村党支部', 1)
   const town = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委')

@@ -1,11 +1,11 @@
-/** Dates of which only the month is known. The column holds the first day of the month, and `month_only` says that it stands for the month. */
+/** Dates known only to the month. The date column stores the first of the month, and `month_only` marks it as a placeholder. */
 import { type MemberDate, memberDates } from '#contract/directory/members'
 
-/** The column `month_only`: by field, the day that stands for its month. */
+/** The column `month_only`: the placeholder day of each month-only field. */
 export type MonthOnly = Partial<Record<MemberDate, string>>
 type Dates = Partial<Record<MemberDate, string | null>>
 
-/** The fields of a record that still hold the day that stands for a month. */
+/** Lists the fields whose value is still the placeholder day. */
 export const listMonthOnly = (dates: Dates, monthOnly: MonthOnly): MemberDate[] =>
   memberDates.filter((field) => monthOnly[field] !== undefined && monthOnly[field] === dates[field])
 

@@ -1,10 +1,10 @@
-/** Personal numbers: checked, masked, sealed, found by exact look-up only. */
+/** Validation, masking and encryption of identity and phone numbers. They are searchable only by exact match. */
 import { checkIdentityNumber, maskIdentity, maskPhone } from '#rules'
 import { DomainError, type Secrets } from '#platform'
 
 /**
- * The number in its stored form (upper-case X). Source: GB 11643-1999.
- * @throws DomainError IDENTITY_NUMBER_INVALID naming what is wrong
+ * Validates an identity number and returns its stored form (upper-case X). Source: GB 11643-1999.
+ * @throws DomainError IDENTITY_NUMBER_INVALID with the reason
  */
 export function checkedIdentity(number: string): string {
   const upper = number.toUpperCase()

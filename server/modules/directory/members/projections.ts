@@ -1,11 +1,11 @@
-/** Members follow their branch: when it moves, merges or splits, so do they. */
+/** Updates members when their branch is moved, merged, split or dissolved. */
 import { findNode, followMove, namesOf, type OpenWork } from '#modules/directory/organisations'
 import { type Context, endPostsAt, type Event, movePostsAt, type Projection, sql, notifyAll } from '#platform'
 import { transfer } from './transfer.ts'
 
 const text = (event: Event, key: string) => (typeof event.data[key] === 'string' ? event.data[key] : '')
 
-/** They go where the document says, from its day on. */
+/** Transfers members to the branch that the change document names, from its effective day. */
 async function follow(ctx: Context, event: Event, to: { id: string; path: string }, memberIds: string[] | null): Promise<void> {
   const names = await namesOf(ctx, [event.nodeId, to.id])
   const place = (id: string, path: string) => ({ id, path, county: event.county, name: names.get(id) ?? '' })
@@ -13,10 +13,10 @@ async function follow(ctx: Context, event: Event, to: { id: string; path: string
   await transfer(ctx, place(event.nodeId, event.path), place(to.id, to.path), memberIds, move)
 }
 
-/** Whoever held an office where there is nothing left to look after is told so; members go along to their new branch. */
+/** Ends the posts at a dissolved or merged organisation and notifies their holders. MEMBER posts have already moved to the new branch. */
 async function endOffices(ctx: Context, event: Event): Promise<void> {
   const { nodeId } = event
-  // Guests go where their host goes.
+  // Guest posts move to the organisation that the host merged into.
   if (event.type.endsWith('.merged')) await movePostsAt(ctx, 'GUEST', nodeId, text(event, 'into'))
   const held = await endPostsAt(ctx, nodeId)
   const name = (await findNode(ctx, nodeId))?.name ?? ''
@@ -48,11 +48,11 @@ export const followBranches: Projection = {
       if (event.type.endsWith('.merged') || event.type.endsWith('.dissolved')) await endOffices(ctx, event)
     }
   },
-  // What it keeps is a fact of the members, not a copy: reading the same events again moves nobody twice, so nothing is emptied.
+  // Nothing to clear: this projection changes source data, and replaying its events moves no member twice.
   async reset() {},
 }
 
-// A group holds nobody, so the thresholds do not see who is in it.
+// Blocks changes to a group that still has members. They belong to the branch, so the group's own member count is always 0.
 export async function whoIsInGroup(ctx: Context, { id, county }: { id: string; county: string }): Promise<OpenWork> {
   const { inGroup } = await ctx.get(sql<{ inGroup: number }>`
     select count(*)::int as "inGroup" from members.member where county = ${county} and group_id = ${id} and membership in ('NORMAL', 'NONE')`)

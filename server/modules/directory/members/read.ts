@@ -5,7 +5,10 @@ import { type Context, DomainError, type Node, Scope, type Services, sql } from 
 import { checkedIdentity } from './personal.ts'
 import { allColumns, present, presentRow, rowColumns, type Stored, type StoredRow } from './rows.ts'
 
-/** One member of this node or below. @throws DomainError NOT_FOUND */
+/**
+ * Loads a member of this node or its descendants.
+ * @throws DomainError NOT_FOUND
+ */
 export async function get(ctx: Context, node: Node, memberId: string): Promise<z.output<typeof Member>> {
   const row = await ctx.get(sql<Stored>`
     select ${allColumns} from members.member m where m.id = ${memberId} and ${new Scope(node.path).covers(sql`m.path`)}`)
@@ -13,7 +16,7 @@ export async function get(ctx: Context, node: Node, memberId: string): Promise<z
   return present(ctx, row)
 }
 
-/** The caller's own record, or null. Row-level security lets a person through to themselves. */
+/** Loads the caller's own record, or null. Row-level security always lets a member read their own row. */
 export async function getOwn(ctx: Context): Promise<z.output<typeof Member> | null> {
   const id = ctx.account.subjectId
   if (id === null) return null
@@ -21,14 +24,14 @@ export async function getOwn(ctx: Context): Promise<z.output<typeof Member> | nu
   return row === undefined ? null : present(ctx, row)
 }
 
-/** Counties in which the caller's own record is kept, or was. */
+/** Lists the counties that store, or used to store, the caller's record. */
 export async function ownCounties(ctx: Context): Promise<string[]> {
   const own = await ctx.find(sql<{ counties: string[] }>`
     select former_counties || county as counties from members.member where id = ${ctx.account.subjectId}`)
   return own?.counties ?? []
 }
 
-/** Names on record of those of these members who are inside the scope, by id. */
+/** Maps member IDs to names, for members in the scope. */
 export async function namesOf(ctx: Context, ids: readonly string[], scope = ctx.scope): Promise<Map<string, string>> {
   const rows = await ctx.query(sql<{ id: string; name: string }>`
     select m.id, m.name from members.member m where m.id = any(${ids}::uuid[]) and ${scope.covers(sql`m.path`)}`)
@@ -55,7 +58,11 @@ export async function findExactly(
   return { items: rows.map((row) => presentRow(ctx, row)) }
 }
 
-/** The full numbers, still sealed. The purpose is in the audit row. @param operation as it stands there @throws DomainError NOT_FOUND */
+/**
+ * Returns the encrypted identity and phone numbers, and writes an audit row with the caller's purpose.
+ * @param operation the operation name for the audit row
+ * @throws DomainError NOT_FOUND
+ */
 export async function sealedOf(ctx: Context, node: Node, memberId: string, operation: string) {
   const { county, ...sealed } = await ctx.get(sql<{ county: string; identity: Buffer; phone: Buffer | null }>`
     select county, coalesce(former_sealed, identity_sealed) as identity, phone_sealed as phone from members.member m

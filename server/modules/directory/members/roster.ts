@@ -11,7 +11,7 @@ export interface RosterMember {
   hasVote: boolean
 }
 
-/** What is read of a member on a roster. */
+/** A roster row as read from the database. */
 export interface RosterRow {
   memberId: string
   name: string
@@ -21,7 +21,7 @@ export interface RosterRow {
 }
 
 /**
- * Members of this branch, or of one group of it, who attended its meetings on a day, in the order of their names: also those who have left since.
+ * Lists the members expected at the meetings of a branch or group on a day, ordered by name. Includes those who have left since.
  * @param day default: today, Asia/Shanghai
  */
 export async function rosterOf(
@@ -35,7 +35,7 @@ export async function rosterOf(
   return rows.map((row) => onRoster(day, row))
 }
 
-/** A member as the roster of a day tells of them. */
+/** Converts a row to a roster entry, with the voting right on that day. */
 export const onRoster = (day: string, { memberId, name, groupId, ...axes }: RosterRow): RosterMember => ({
   memberId,
   name,
@@ -44,7 +44,10 @@ export const onRoster = (day: string, { memberId, name, groupId, ...axes }: Rost
   hasVote: countsInVote({ ...axes, membership: 'NORMAL' }, day),
 })
 
-/** Members and full members of these organisations together, as the thresholds count them. @param among a relation (county, organisation id) */
+/**
+ * Sums the members and full members of these organisations, for threshold checks.
+ * @param among a relation (county, organisation id)
+ */
 export async function memberCounts(ctx: Context, among: RawBuilder<unknown>): Promise<{ all: number; full: number }> {
   return ctx.get(sql<{ all: number; full: number }>`
     select coalesce(sum(all_members), 0)::int as "all", coalesce(sum(full_members), 0)::int as "full" from members.tally

@@ -8,7 +8,7 @@ import { findExactly, get, getOwn, sealedOf } from './read.ts'
 import { transferOne } from './transfer.ts'
 import { write } from './write.ts'
 
-/** Full numbers one person may open, and exact searches, in an hour. */
+/** Hourly limit per account, applied separately to revealed numbers and exact searches. */
 const revealsPerHour = 60
 
 export function routes(services: Services): RouteHandler[] {

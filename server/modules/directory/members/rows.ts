@@ -1,4 +1,4 @@
-/** From table rows to what the contract promises. */
+/** Column lists and serializers for member responses. */
 import type { z } from 'zod'
 import type { Member, MemberRow } from '#contract/directory/members'
 import { nameOf, rolesOf } from '#modules/directory/organisations'
@@ -15,7 +15,7 @@ export const rowColumns = sql`m.id, m.county, m.organisation_id, m.group_id, m.n
   m.contact, m.mobility, m.joined_on, m.month_only, m.phone_masked, m.rights_suspended_until,
   ${nameOf(sql`m.organisation_id`)} as "organisationName", ${rolesOf(sql`m.organisation_id`, sql`m.id`)} as seats`
 
-/** Of whoever else has the number only those are told whom the reader may see: row-level security keeps the rest of `members.member` away. */
+/** `signIn` detects a number shared with another member only if row-level security lets the reader see that member. */
 export const allColumns = sql`${rowColumns}, m.ethnicity, m.born_on, m.education, m.full_member_on, m.work, m.landline,
   m.address, m.lost_contact_since, m.flow_destination, m.identity_masked, m.version,
   (select coalesce(jsonb_agg(jsonb_build_object('on', c.on_day, 'kind', c.kind, 'paper', c.paper) order by c.on_day, c.place), '[]') from members.change c
@@ -40,7 +40,7 @@ export const present = (ctx: Context, row: Stored): z.output<typeof Member> => (
   counts: countsInVote(row, dayOf(ctx.now)),
 })
 
-/** A list row keeps only what a list shows. */
+/** Serializes a member for a list. */
 export function presentRow(ctx: Context, row: StoredRow): z.output<typeof MemberRow> {
   const { rightsSuspendedUntil, ...shown } = withPrecision(row)
   return { ...shown, counts: countsInVote({ ...shown, rightsSuspendedUntil }, dayOf(ctx.now)) }

@@ -1,4 +1,7 @@
-/** A branch without a secretary: whoever looks after it is asked for one, until there is one. Source: ORG-NO-COMMITTEE. */
+/**
+ * Notifies the responsible administrators when a branch has no secretary, and retracts the notification once it has one. Source:
+ * ORG-NO-COMMITTEE.
+ */
 import { findNode, findTerm, touchedBy, listAlternateApprovers } from '#modules/directory/organisations'
 import { type Context, type Projection, sql, retractNotifications, notifyAll } from '#platform'
 import { dayOf, lacksSecretary } from '#rules'
@@ -16,7 +19,7 @@ export const seekSecretaries: Projection = {
   async apply(ctx, events) {
     for (const id of touchedBy(events)) await seek(ctx, id)
   },
-  // What was asked for stays asked for.
+  // Notifications already sent stay valid, so there is nothing to clear.
   async reset() {},
 }
 

@@ -1,4 +1,4 @@
-/** Who is a member, what the superior must agree to before a record changes, and the posts that go with a membership. Source: 党章 Art.4, 7, 9. */
+/** Membership predicates, record changes that need the superior's approval, and the posts tied to membership. Source: 党章 Art.4, 7, 9. */
 import { putMember } from '#contract/directory/members'
 import type { BodyOf, Operation } from '#contract/operation'
 import { apart, holds, ofMembership, type Role, roles } from '#contract/roles'
@@ -22,7 +22,7 @@ import { dayOf, maskPhone } from '#rules'
 
 type Axes = Pick<BodyOf<typeof putMember>, 'membership' | 'stage'>
 
-/** The record before a change, as whoever agrees to it must see it. */
+/** The record before a change, as shown to the approver. */
 export interface OnRecord extends Axes {
   name: string
   identityMasked: string
@@ -30,14 +30,17 @@ export interface OnRecord extends Axes {
 /** SQL: columns of members.member. */
 export const onRecord = sql`name, identity_masked, stage, membership`
 
-/** Both say it: whoever writes down that somebody has left does not always change both. */
+/** Checks both fields, because users who record a departure do not always update both. */
 export const isMember = ({ membership, stage }: Axes): boolean => membership === 'NORMAL' && (stage === 'FULL' || stage === 'PROBATIONARY')
-/** Does the branch keep them in its file? Those who want to join too; nobody whose membership is suspended or over, whichever of the two says so. */
+/**
+ * Returns true if the branch has an active record of the person: a member or a candidate. False if either field shows a suspended or ended
+ * membership.
+ */
 export const isInFile = (axes: Axes): boolean =>
   isMember(axes) ||
   (axes.stage !== 'FORMER' && axes.stage !== 'FULL' && axes.stage !== 'PROBATIONARY' && ['NORMAL', 'NONE'].includes(axes.membership))
 
-/** Whoever signs in as this member, with how many accounts ever, and what they may do there. */
+/** A member's open accounts and their posts. */
 export interface Person {
   accounts: readonly string[]
   posts: readonly Post[]
@@ -51,7 +54,10 @@ export async function findPerson(ctx: Context, { identity }: Services, memberId:
   return { accounts, posts: (await Promise.all(accounts.map((id) => identity.posts(ctx, id)))).flat() }
 }
 
-/** Another identity number, or another name for a seat, makes the record another person's. @throws DomainError AGREEMENT_NEEDED */
+/**
+ * Requires approval for a new identity number, or a new name of a committee member, because the record could then describe another person.
+ * @throws DomainError AGREEMENT_NEEDED
+ */
 export async function agreeOnPerson(
   ctx: Context,
   services: Services,
@@ -69,7 +75,10 @@ export async function agreeOnPerson(
   await superiorAgrees(ctx, services, branch, before, { operation: putMember, memberId, body, what, accounts })
 }
 
-/** With the number on record the member signs in: another one lets somebody else in, if it is wrong. @throws DomainError AGREEMENT_NEEDED */
+/**
+ * Requires approval for a new sign-in phone number, because a wrong number gives another person access.
+ * @throws DomainError AGREEMENT_NEEDED, ASK_SUPERIOR
+ */
 export async function agreeOnPhone(
   ctx: Context,
   services: Services,
@@ -79,7 +88,7 @@ export async function agreeOnPhone(
   body: BodyOf<typeof putMember>,
   { accounts, posts }: Person,
 ): Promise<void> {
-  // Whoever gets the account gets every office with it.
+  // The new number's owner gets all of the account's posts.
   const beyond = officeBeyond(ctx, branch, posts)
   if (beyond !== undefined) {
     const zh = `此人还担任${beyond.node.name}的${roles[beyond.role].zh}，登录的号码不能由支部改。请先由安全管理员结束那个岗位，再用新号码授予。`
@@ -94,7 +103,10 @@ export async function agreeOnPhone(
   await superiorAgrees(ctx, services, branch, before, { operation: putMember, memberId, body, what, accounts })
 }
 
-/** The new number is the only way in: whoever had the old one may not have been its owner. Both are told, in case it was. */
+/**
+ * Changes an account's phone number and ends all other access, because the old number may have belonged to another person. Notifies both
+ * the old number and the account, in case it was the member's.
+ */
 export async function moveAccount(ctx: Context, { identity, outgoing, forget }: Services, accountId: string, phone: string): Promise<void> {
   const content = smsContent('PHONE_MOVED', maskedNumberValues(phone))
   await outgoing.write(ctx, accountId, await identity.phoneOf(ctx, accountId), content, 86_400)
@@ -157,8 +169,8 @@ const tellLeft = (ctx: Context, branch: Node, accounts: readonly string[]): Prom
   })
 
 /**
- * Whoever is no member any more holds no post and no seat any more, from this moment; whoever is one, or one again, reads the life of the own branch.
- * Source: 党章 Art.4 (rights of members).
+ * Aligns posts with membership. A former member immediately loses all posts and seats. A new or restored member gets the MEMBER post, which
+ * gives access to the branch's activities. Source: 党章 Art.4 (rights of members).
  */
 export async function settlePosts(
   ctx: Context,
@@ -183,17 +195,23 @@ export async function settlePosts(
   await services.identity.putPost(ctx, { accountId: first, role: 'MEMBER', nodeId: branch.id })
 }
 
-/** May the holder of one post end another inside their scope? Below the own place everybody but the 三员. */
+/**
+ * Returns true if the holder of `own` may end another post in their scope. It must be at a lower node, and not a system, security or audit
+ * administrator (三员).
+ */
 export const endsBelow = (own: Post, role: Role, nodeId: string): boolean => !apart.includes(role) && nodeId !== own.node.id
 
-/** Does it end with the membership, whoever writes that down? */
+/** Returns true if the post ends with the membership, regardless of who records that. */
 const goesAlong = ({ role, node }: Post, branch: Node): boolean => ofMembership.includes(role) || new Scope(branch.path).contains(node.path)
 
-/** A branch does not take its superiors out of office, nor those who guard the platform: who gave such a post ends it first. */
+/**
+ * A branch must not remove its superiors or the platform's administrators from office. The authority that granted such a post must end it
+ * first.
+ */
 const mayEnd = ({ post, scope }: Context, { role, node }: Post): boolean =>
   holds(post.role, 'end:post') && scope.contains(node.path) && endsBelow(post, role, node.id)
 
-/** A post that neither ends with the membership nor may be ended by whoever asks: the branch has no say in it. */
+/** Finds a post that does not end with the membership and that the caller may not end. */
 const officeBeyond = (ctx: Context, branch: Node, posts: readonly Post[]): Post | undefined =>
   posts.find((post) => !goesAlong(post, branch) && !mayEnd(ctx, post))
 
@@ -207,7 +225,7 @@ const askSuperior = ({ role, node }: Post) =>
     fields: [{ path: 'body.membership', message: '先结束岗位 / end the post first' }],
   })
 
-/** @throws DomainError ASK_SUPERIOR when they hold an office that does not end with the membership */
+/** @throws DomainError ASK_SUPERIOR if the member has a post that does not end with the membership and that the caller may not end */
 export function refuseOffices(ctx: Context, branch: Node, { posts }: Person): void {
   const elsewhere = officeBeyond(ctx, branch, posts)
   if (elsewhere !== undefined) throw askSuperior(elsewhere)

@@ -8,7 +8,7 @@ beforeAll(async () => {
 })
 afterAll(() => open.close())
 
-test('members registered in one branch at the same moment are all counted', async () => {
+test('members registered concurrently in one branch are all counted', async () => {
   await Promise.all(Array.from({ length: 12 }, () => open.addMembers('甲村党支部', 1)))
   const secretary = await open.signIn('BRANCH_SECRETARY', '甲村党支部')
   const { total, items } = await secretary.call(listMembers, { params: { organisationId: open.node('甲村党支部').id } })

@@ -1,18 +1,18 @@
-/** Counts per branch, kept in the transaction of each change. */
+/** Member counts per branch, updated in the same transaction as each change. */
 import { type Context, put, sql } from '#platform'
 
 /** SQL condition: this row of members.member counts in the denominator of a vote today. Must match `rightsOf`. */
 export const isCounted = sql`stage = 'FULL' and membership = 'NORMAL' and (rights_suspended_until is null or rights_suspended_until < platform.today())`
 
-/** SQL: what a tally counts, over rows of members.member. */
+/** SQL: the aggregates for all, full and floating members, over rows of members.member. */
 export const tallied = sql`
   count(*) filter (where stage in ('FULL', 'PROBATIONARY') and membership = 'NORMAL'),
   count(*) filter (where stage = 'FULL' and membership = 'NORMAL'),
   count(*) filter (where mobility = 'FLOW_OUT' and membership = 'NORMAL')`
 
 /**
- * Recounts one branch from its members. Cheap: a branch has tens of members, rarely hundreds. The row is locked by a statement of its own
- * before they are counted, so that whoever waits for it then sees what the other has written, and nobody's count is lost.
+ * Recounts one branch. This is cheap: a branch has tens of members, rarely hundreds. A separate statement locks the tally row first, so a
+ * transaction that waited for the lock then counts the other's changes too.
  */
 export async function recount(ctx: Context, county: string, organisationId: string, path: string): Promise<void> {
   const one = sql`county = ${county} and organisation_id = ${organisationId}`

@@ -1,4 +1,4 @@
-/** Given a township with two branches: a member goes from one to the other, and everything that belongs to the person or to the branch follows. */
+/** Transfers of a member between branches, and their effects on records, counts, rosters, posts and seats. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { me } from '#contract/portal/identity'
@@ -57,9 +57,8 @@ const seat = (branch: string, memberId: string) =>
     },
   })
 
-describe('a member goes to another branch', () => {
-  // Was: nothing in the product moved a member who stayed near; a new branch remained empty.
-  test('by the superior of both: file, counts, rolls, posts and both branches follow', async () => {
+describe('transfer to another branch', () => {
+  test('by the common superior updates the record, counts, rosters and posts, and notifies both branches', async () => {
     const [memberId = ''] = people
     const member = await testApp.signIn('MEMBER', old, { memberId, name: '白世志' })
     const [left, came] = [await testApp.signIn('BRANCH_SECRETARY', old), await testApp.signIn('BRANCH_SECRETARY', next)]
@@ -91,7 +90,7 @@ describe('a member goes to another branch', () => {
     expect(await told(member)).toContain(`您的组织关系转到了${next}`)
     expect(await told(left)).toContain(`1名党员转出${old}`)
     expect(await told(came)).toContain(`1名党员转入${next}`)
-    // Was: a member of the new branch “since” two years before it was founded.
+    // The post in the new branch starts on the day of the transfer.
     const { items } = await town.call(listPosts, { params: { organisationId: id(next) } })
     expect(items.find(({ personName }) => personName === '白世志')).toMatchObject({ role: 'MEMBER', from: today })
     const asOf = addDays(today, -1)
@@ -99,8 +98,8 @@ describe('a member goes to another branch', () => {
     expect(then.items.some((row) => row.id === memberId)).toBe(false)
   })
 
-  // Was: a post that had ended was to begin after its end, and whoever had once been suspended could not be moved, nor their branch merged.
-  test('posts that had ended stay behind; whoever leads a group of the old branch leads it no more', async () => {
+  // Moving an ended post would make it start after its end, which would block transfers and mergers for once-suspended members.
+  test('leaves ended posts unchanged and ends the group leader post', async () => {
     const [, , , memberId = ''] = people
     const group = await foundGroup(testApp, testApp.node(old), '甲村第一党小组')
     const member = await testApp.signIn('MEMBER', old, { memberId, name: '黄开才' })
@@ -132,7 +131,7 @@ describe('a member goes to another branch', () => {
     ])
   })
 
-  test('not by a branch, not out of reach, not into a committee, not before they came and not in the future', async () => {
+  test('is rejected from a branch user, outside the scope, into a committee, before the arrival or in the future', async () => {
     const [, memberId = ''] = people
     const secretary = await testApp.signIn('BRANCH_SECRETARY', old)
     expect(await secretary.refusal(transferMember, going(memberId, next))).toMatchObject({ status: 403 })
@@ -143,8 +142,8 @@ describe('a member goes to another branch', () => {
     expect(await town.call(getMember, { params: { organisationId: id(old), memberId } })).toMatchObject({ version: 1 })
   })
 
-  // Was: “ask the superior organisation”, said to the superior of both.
-  test('whoever registers them again, and looks after both branches, is told where they are', async () => {
+  // The common superior must not get the message "ask the superior organisation".
+  test("a duplicate registration names the member's branch only to a caller who can see it", async () => {
     const memberId = randomUUID()
     const body = memberBody({ name: '陶正学' })
     await town.call(putMember, { params: { organisationId: id(old), memberId }, body })
@@ -155,10 +154,10 @@ describe('a member goes to another branch', () => {
   })
 })
 
-describe('a member goes to another county', () => {
+describe('transfer to another county', () => {
   const far = '丙村党支部'
 
-  test('keeps id and account, has one living record, stays on past rosters, and may come back', async () => {
+  test('keeps the ID, account and past rosters, leaves one active record, and allows a return', async () => {
     const memberId = randomUUID()
     const body = memberBody({ name: '罗远行', branchSince: addDays(today, -400), phone: '10000007001', address: '甲村一组' })
     await town.call(putMember, { params: { organisationId: id(old), memberId }, body })
@@ -183,7 +182,7 @@ describe('a member goes to another county', () => {
     for (const asOf of [undefined, earlier, later]) expect(await listed(province, '省委', asOf)).toEqual(['罗远行'])
     const roster = await testApp.inside((ctx) => rosterOf(ctx, testApp.node(old), { day: earlier }))
     expect(roster).toContainEqual(expect.objectContaining({ name: '罗远行', hasVote: true }))
-    // Neither number nor id can be registered again where they were.
+    // The old branch cannot register the identity number or the ID again.
     const again = (as: string, more = body) => left.refusal(putMember, { params: { organisationId: id(old), memberId: as }, body: more })
     expect(await again(randomUUID())).toMatchObject({ code: 'IDENTITY_NUMBER_TAKEN' })
     expect(await again(memberId, memberBody())).toMatchObject({ code: 'ID_TAKEN' })
@@ -204,9 +203,8 @@ describe('a member goes to another county', () => {
   })
 })
 
-describe('a secretary who goes', () => {
-  // Was: the page of the branch went on naming her, and found nothing to mend.
-  test('leaves the seat: the branch has no secretary today, had one yesterday, and must have another', async () => {
+describe('transfer of a secretary', () => {
+  test('vacates the seat from today and notifies the superior until a new secretary is entered', async () => {
     const [, , memberId = ''] = people
     await seat(old, memberId)
     const branch = async (asOf?: string) => town.call(getOrganisation, { params: { organisationId: id(old) }, query: { asOf } })

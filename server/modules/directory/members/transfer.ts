@@ -1,6 +1,6 @@
 /**
- * 组织关系转接: members come to another branch, in whatever county (docs/adr/0035). What they may read goes along; the group, the offices and the seats stay, because they
- * belong to the branch. Whoever goes is told, and so are both branches.
+ * Transfers (组织关系转接) to another branch in any county (docs/adr/0035). The MEMBER post moves with the member. Group, offices and seats
+ * belong to the old branch and end. The member and both branches are notified.
  */
 import { randomUUID } from 'node:crypto'
 import type { transferMember } from '#contract/directory/members'
@@ -32,28 +32,28 @@ interface Leaving {
   id: string
   name: string
   accountId: string | null
-  /** 1 for whoever is counted as a member. */
+  /** 1 if the person is counted as a member, otherwise 0. */
   gain: number
-  /** False for whoever is suspended, or no member any more: only their record goes along. */
+  /** False for a suspended or former member. Only their record moves. */
   isInFile: boolean
   on: string
 }
 
-/** Offices of a branch, held by those whom it elected. */
+/** Elected branch offices, which end when the holder leaves. */
 const ofBranch: readonly Role[] = ['BRANCH_SECRETARY', 'RECORDER', 'GROUP_LEADER']
 
 interface Move {
-  /** The first day in the new branch, Asia/Shanghai. Nobody leaves before they came: for them it is the day of their coming. */
+  /** The first day in the new branch, Asia/Shanghai. For a member who joined the old branch after that day, their arrival day is used. */
   on: string
-  /** Title or number of the paper that decided it. */
+  /** Title or number of the supporting document. */
   paper?: string
-  /** They went to where they live or work, so they are not away any more. */
+  /** The member moves to where they live or work, and so stops being a floating member. */
   settles?: true
 }
 
 /**
- * Work in the walls of a branch that the caller may not reach: a move has two ends, and whoever completes it stands at one. The caller must have been
- * allowed it by something else, such as a step of a case.
+ * Runs `work` with the row-level security scope of a branch that may be outside the caller's scope. A transfer involves two branches, and
+ * the caller belongs to only one side. The caller must already be authorised, for example by a case step.
  */
 export function atBranch<T>(ctx: Context, branch: Branch, work: (there: Context) => Promise<T>): Promise<T> {
   const { post } = ctx.caller
@@ -61,15 +61,21 @@ export function atBranch<T>(ctx: Context, branch: Branch, work: (there: Context)
   return ctx.as({ ...ctx.caller, post: { ...post, node: { ...post.node, ...branch } } }, work)
 }
 
-/** What is being decided about a member is known to a module that stands above. */
+/** Checks for pending decisions about a member. Injected by a higher-level module. */
 export const transferGuardHook =
   defineSingleHook<(ctx: Context, county: string, memberId: string) => Promise<void>>('members.transferGuard')
 
-/** Asked before one member moves; a merger or a split waits for nobody. @throws DomainError WRONG_STATE */
+/**
+ * Checks that no pending decision blocks one member's transfer. Mergers and splits skip this check.
+ * @throws DomainError WRONG_STATE
+ */
 export const mustBeFreeToGo = (ctx: Context, from: Branch, memberId: string): Promise<void> =>
   atBranch(ctx, from, async (there) => there.hooks.find(transferGuardHook)?.(there, from.county, memberId))
 
-/** Ends their time in a branch, with its offices and seats, and hands their records on. @param to null: outside the province */
+/**
+ * Ends the members' affiliations, offices and seats in a branch, and moves their records.
+ * @param to null for a destination outside the province
+ */
 async function leave(ctx: Context, from: Branch, to: Branch | null, memberIds: readonly string[] | null, move: Move): Promise<Leaving[]> {
   const { county } = from
   const { on: day, paper = '', settles = false } = move
@@ -94,7 +100,7 @@ async function leave(ctx: Context, from: Branch, to: Branch | null, memberIds: r
     sql`select members.rehome(${county}, ${ids}::uuid[], ${to?.county ?? null}, ${to?.id ?? null}, ${to?.path ?? null}, ${day})`,
   )
   if (memberIds !== null) {
-    // Whoever leads a group stands at the group.
+    // A group leader's post is at the group, not at the branch.
     const groups = await ctx.query(sql<{ id: string }>`select o.id from (${directlyBelow([from.id])}) o where o.kind = 'GROUP'`)
     for (const nodeId of [from.id, ...groups.map(({ id }) => id)]) await endPosts(ctx, ids, { roles: ofBranch, nodeId })
   }
@@ -113,9 +119,9 @@ const daysOf = (people: readonly Leaving[]) =>
   sql`unnest(${people.map(({ id }) => id)}::uuid[], ${people.map(({ on }) => on)}::date[]) as p(id, day)`
 
 /**
- * From this day on these members belong to another branch, in whatever county; their time in the old one stays known. Whoever is signed in is to be known anew.
- * @param memberIds null: all of them, because the branch has ended
- * @returns how many belonged to `from`, and have moved
+ * Transfers members to a branch in any county and keeps their affiliation history. The caller must invalidate cached sessions afterwards.
+ * @param memberIds null for all members, when the branch has ended
+ * @returns the number of members moved from `from`
  */
 export async function transfer(ctx: Context, from: Branch, to: Branch, memberIds: readonly string[] | null, move: Move): Promise<number> {
   const people = await atBranch(ctx, from, (there) => leave(there, from, to, memberIds, move))
@@ -134,9 +140,11 @@ export async function transfer(ctx: Context, from: Branch, to: Branch, memberIds
 }
 
 /**
- * From this day on a member belongs to an organisation of another province, or of the army. No record of them lives here any more, so their account is
- * nobody's member account, and may become that again if they come back. Their posts end, as with a membership. Whoever is signed in is to be known anew.
- * @param name of where they went @returns did they belong to `from`? @throws DomainError ASK_SUPERIOR when they hold an office that the caller may not end
+ * Transfers a member to another province or the army. No active record remains here, so their posts end and their account is unlinked; it
+ * can be linked again if they return. The caller must invalidate cached sessions afterwards.
+ * @param name the destination's name
+ * @returns false if the member did not belong to `from`
+ * @throws DomainError ASK_SUPERIOR if they have a post that the caller may not end
  */
 export async function transferOut(
   ctx: Context,
@@ -155,7 +163,7 @@ export async function transferOut(
   return true
 }
 
-/** @param to without an id it is outside the province */
+/** @param to has no ID if it is outside the province */
 async function tellEverybody(
   ctx: Context,
   from: Branch,
@@ -206,8 +214,8 @@ async function tellEverybody(
 }
 
 /**
- * One member, by the superior of both branches. The same again changes nothing.
- * @returns the branch they belong to now
+ * Transfers one member, for a caller above both branches. Idempotent.
+ * @returns the member's new branch
  * @throws DomainError NOT_FOUND, KIND_NOT_APPLICABLE, DATES_DISAGREE, WRONG_STATE
  */
 export async function transferOne(

@@ -1,4 +1,4 @@
-/** Registering and changing a member, with the counts of the branch kept in the same transaction. */
+/** Registering and updating a member. The branch's counts are updated in the same transaction. */
 import { spellPerson } from '#modules/directory/areas'
 import { findNode, mustBeGroup, seatsOf, superiorsOf } from '#modules/directory/organisations'
 import type { BodyOf } from '#contract/operation'
@@ -42,14 +42,15 @@ import { recount } from './tallies.ts'
 
 type Input = BodyOf<typeof putMember>
 
-/** Organisations to which members belong directly. */
+/** Returns true for the kinds of organisation that have direct members. */
 export const holdsMembers = (kind: string): boolean => ['BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'FLOATING_ORG'].includes(kind)
 export const holdsNone = (name: string) =>
   domainError('KIND_NOT_APPLICABLE', `${name}不直接管理党员，请选择一个党支部。`, `No members belong to ${name} directly; choose a branch.`)
 
 /**
- * Registers or updates a member of this branch; another standing than that on record is a correction. The same request twice is the same member once.
- * @throws DomainError KIND_NOT_APPLICABLE, IDENTITY_NUMBER_INVALID, IDENTITY_NUMBER_TAKEN, DATES_DISAGREE, STALE_VERSION, ID_TAKEN, PHONE_SHARED, AGREEMENT_NEEDED
+ * Registers or updates a member of this branch. A changed status is treated as a correction. Idempotent.
+ * @throws DomainError KIND_NOT_APPLICABLE, IDENTITY_NUMBER_INVALID, IDENTITY_NUMBER_TAKEN, DATES_DISAGREE, STALE_VERSION, ID_TAKEN,
+ * PHONE_SHARED, AGREEMENT_NEEDED
  */
 export async function write(ctx: Context, services: Services, branch: Node, memberId: string, input: Input): Promise<void> {
   if (!holdsMembers(branch.kind)) throw holdsNone(branch.name)
@@ -70,7 +71,7 @@ export async function write(ctx: Context, services: Services, branch: Node, memb
   >`
     select ${onRecord}, version, organisation_id, content_hash, phone_hash, identity_hash, month_only from members.member
     where county = ${branch.county} and id = ${memberId} for update`)
-  // Sent again after the member has gone to another branch, it was done all the same.
+  // A replayed request succeeds even if the member has since moved to another branch.
   if (before?.contentHash.equals(contentHash) === true) return
   checkIdempotency(before, { organisationId: branch.id }, { contentHash }, version)
   if (input.groupId !== null) await mustBeGroup(ctx, branch, input.groupId)
@@ -85,11 +86,11 @@ export async function write(ctx: Context, services: Services, branch: Node, memb
   if (before !== undefined) {
     const isOther = !services.secrets.lookups('identity', identity).some((hash) => hash.equals(before.identityHash))
     const isRenamed = before.name !== input.name
-    // Whoever has not signed in yet does so with this number and under this name, and with a seat confirms what others have written.
+    // The first sign-in uses this number and name, and a committee member can then confirm other people's records.
     const opensSeat = (isOtherPhone || isRenamed) && person.accounts.length === 0 && (await isSeatedAbove(ctx, branch, memberId))
     if (isOther || (opensSeat && isRenamed)) await agreeOnPerson(ctx, services, branch, memberId, before, input, sealed, person)
     else {
-      // The account of one person does not go over to another.
+      // Move the account only if the record still describes the same person.
       if (before.phoneHash && input.phone) moving = await services.identity.findToMove(ctx, memberId, before.phoneHash, input.phone)
       if (moving !== undefined || opensSeat) await agreeOnPhone(ctx, services, branch, memberId, before, input, person)
     }
@@ -122,7 +123,7 @@ async function isSeatedAbove(ctx: Context, { id, path }: Node, memberId: string)
   return (await seatsOf(ctx, [id, ...above.map((superior) => superior.id)])).some((seat) => seat.memberId === memberId)
 }
 
-/** The number with which the caller signs in from now on goes into their own file, if they have one. */
+/** Copies the caller's new sign-in phone number to their member record, if they have one. */
 export async function keepOwnPhone(ctx: Context, { secrets }: Services, phone: string): Promise<void> {
   const file = await ctx.find(sql<{ county: string; nodeId: string; path: string; subjectId: string }>`
     update members.member set phone_sealed = ${secrets.seal(phone)}, phone_hash = ${secrets.lookup('phone', phone)}, phone_masked = ${maskPhone(phone)},
@@ -131,23 +132,27 @@ export async function keepOwnPhone(ctx: Context, { secrets }: Services, phone: s
   if (file !== undefined) ctx.emit({ type: 'members.member.changed', ...file })
 }
 
-/** Identity numbers registered elsewhere that one person may run into in a day. */
+/** Daily limit per account on entering identity numbers that are already registered. */
 const takenADay = 10
 
-/** Whoever tries numbers learns who is or was a member: each hit is counted, and the person sees who looked. @throws DomainError TOO_MANY_ATTEMPTS */
+/**
+ * Audits and rate-limits a hit on a registered identity number, because it reveals that a person is or was a member. That person sees it in
+ * their access log.
+ * @throws DomainError TOO_MANY_ATTEMPTS
+ */
 export async function countHit(ctx: Context, secrets: Services['secrets'], county: string, whose: string | null): Promise<void> {
   ctx.writeDespiteRollback((again) => again.audit({ operation: 'members.putMember', county, subjectId: whose, rows: 0 }))
   await rateLimit(ctx, 'identity-taken', secrets.passing('account', ctx.account.id), takenADay, 86_400)
 }
 
 /**
- * One identity number, one member, in the whole province: the look-up goes round row-level security through a definer function.
- * The lock keeps two counties from registering the same number at the same moment; the look-up begins after it is held.
+ * Checks that the identity number and member ID are unique in the province. A security definer function bypasses row-level security for the
+ * lookup. It runs after taking a lock, so two counties cannot register the same number concurrently.
  */
 export async function refuseTaken(ctx: Context, { secrets }: Services, branch: Node, identity: string, memberId: string): Promise<void> {
   const hashes = secrets.lookups('identity', identity)
   const who = secrets.passing('account', ctx.account.id)
-  // Hit or miss: beyond the limit neither is told.
+  // Over the limit, reveal neither hits nor misses.
   await assertWithinRateLimit(ctx, 'identity-taken', who, takenADay, 86_400)
   const [, { taken, whose, county }] = await Promise.all([
     advisoryLock(ctx, hashes.at(-1)?.toString('hex') ?? ''),
@@ -167,7 +172,10 @@ export async function refuseTaken(ctx: Context, { secrets }: Services, branch: N
   })
 }
 
-/** Whoever looks after both branches need not register anybody again. Of a member elsewhere nothing is told. */
+/**
+ * Builds a message that names the existing member's branch and suggests a transfer. Returns undefined for a member outside the caller's
+ * scope.
+ */
 async function whereTheyAre(ctx: Context, memberId: string | null): Promise<LocalizedText | undefined> {
   const member = await ctx.find(sql<{ name: string; organisationId: string }>`
     select m.name, m.organisation_id from members.member m where m.id = ${memberId} and ${ctx.scope.covers(sql`m.path`)}`)
@@ -179,7 +187,11 @@ async function whereTheyAre(ctx: Context, memberId: string | null): Promise<Loca
   }
 }
 
-/** A family may share a telephone; more often the number is a slip, and the wrong person is rung. @throws DomainError PHONE_SHARED */
+/**
+ * Asks for confirmation if another member has this number. Families do share phones, but a typo is more likely, and calls would reach the
+ * wrong person.
+ * @throws DomainError PHONE_SHARED
+ */
 async function askIfShared(ctx: Context, { secrets }: Services, memberId: string, phone: string | null): Promise<void> {
   const other = await ctx.find(sql<{ name: string }>`
     select m.name from members.member m where m.phone_hash = any(${secrets.lookups('phone', phone ?? '')}::bytea[]) and m.id <> ${memberId}

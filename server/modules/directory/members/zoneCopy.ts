@@ -12,7 +12,7 @@ import { recount } from './tallies.ts'
 
 export const MemberCopy = z.strictObject({
   id: Id,
-  /** Goes on with every change of the record, also from county to county. */
+  /** Increases with every change of the record, including a move to another county. */
   version: z.int(),
   groupId: Id.nullable(),
   name: line(60),
@@ -27,13 +27,13 @@ export const MemberCopy = z.strictObject({
   contact: z.enum(contacts),
   mobility: z.enum(mobilities),
   rightsSuspendedUntil: Day.nullable(),
-  /** Since when they are in this branch and group. */
+  /** The first day in the current branch and group. */
   since: Day,
 })
 type Copy = z.output<typeof MemberCopy>
 type Branch = Pick<Node, 'id' | 'county' | 'path'>
 
-/** The roster of each of these organisations that has one, by its id. */
+/** Returns the current roster of each organisation, by organisation ID. */
 export async function copyRosters(ctx: Context, secrets: Secrets, branches: readonly Branch[]): Promise<Map<string, Copy[]>> {
   const rows = await ctx.query(sql<Omit<Copy, 'identityNumber'> & { organisationId: string; identitySealed: Buffer }>`
     select m.organisation_id, m.id, m.version, m.group_id, m.name, m.gender, m.identity_sealed, m.ethnicity, m.born_on, m.education, m.stage,
@@ -49,8 +49,9 @@ export async function copyRosters(ctx: Context, secrets: Secrets, branches: read
 }
 
 /**
- * A member inside the caller's scope with their identity number, for a record that is begun from the roster. `listMembers` finds their id.
- * @param operation under which the look stands in the audit
+ * Loads a member in the caller's scope with the decrypted identity number, to start another record from the roster. Use `listMembers` to
+ * find the ID.
+ * @param operation the operation name for the audit row
  * @throws DomainError NOT_FOUND
  */
 export async function getFromRoster(ctx: Context, secrets: Secrets, memberId: string, operation: string) {
@@ -63,8 +64,8 @@ export async function getFromRoster(ctx: Context, secrets: Secrets, memberId: st
 }
 
 /**
- * Puts a roster in the place of the one that was known, sealed under the keys of this zone. Rosters may come in any order: of somebody who stands
- * in two, the later version of their record says where they are.
+ * Replaces a branch's stored roster, encrypting it with this zone's keys. Rosters may arrive in any order: if a member is in two, the
+ * higher record version wins.
  */
 export async function keepRoster(ctx: Context, secrets: Secrets, branch: Branch, roster: readonly Copy[]): Promise<void> {
   const { county, id: organisationId, path } = branch
@@ -92,7 +93,7 @@ export async function keepRoster(ctx: Context, secrets: Secrets, branch: Branch,
   await Promise.all([
     ctx.query(sql`delete from members.affiliation where (county, member_id) in (select * from ${them})`),
     ctx.query(sql`delete from members.member where (county, id) in (select * from ${them})`),
-    // A number that was put right elsewhere may still stand with somebody whose roster is on its way.
+    // A corrected identity number may still be stored for a member whose updated roster has not arrived yet.
     ctx.query(sql`
       update members.member set identity_hash = uuid_send(id)
       where county = ${county} and identity_hash = any(${members.map(({ identityHash }) => identityHash)}::bytea[])`),

@@ -1,4 +1,4 @@
-/** Adding organisations, one or many, in one statement each for the rows and their first affiliation. */
+/** Bulk insertion of organisations and their first affiliations, with one statement for each table. */
 import type { z } from 'zod'
 import type { sectors, Unit, unitSituations } from '#contract/directory/organisations'
 import { spell } from '#modules/directory/areas'
@@ -28,8 +28,8 @@ export interface NewOrganisation {
 }
 
 /**
- * Adds organisations with their first affiliation. Superiors come before those below; counters are the caller's matter
- * (`recountAll` for many, the change of one does its own).
+ * Inserts organisations with their first affiliation. Parents must come before their children. The caller updates the counters:
+ * `recountAll` after a bulk insert, or `countAbove` for one organisation.
  */
 export async function addOrganisations(ctx: Context, rows: readonly NewOrganisation[]): Promise<void> {
   await ctx.query(
@@ -43,7 +43,7 @@ export async function addOrganisations(ctx: Context, rows: readonly NewOrganisat
     select id, established_on, parent_id, path, name_full, name, short_name from organisations.organisation where id = any(${rows.map(({ id }) => id)}::uuid[])`)
 }
 
-/** Counts `children` and `below` of every organisation afresh, after many were added. */
+/** Recomputes `children` and `below` for every organisation after a bulk insert. */
 export async function recountAll(ctx: Context): Promise<void> {
   await ctx.query(sql`
     with living as (select id, parent_id, path from organisations.organisation where dissolved_on is null),

@@ -1,8 +1,8 @@
-/** Writing where organisations stand: the row of today, its history, and the counters of the superiors. */
+/** Updates an organisation's position in the tree: its current row, its affiliation history and its ancestors' counters. */
 import { type Context, type RawBuilder, sql } from '#platform'
 import { isWithin, superiorPaths } from './paths.ts'
 
-/** Ends the affiliations that these organisations had and begins those they have now, from this day on. */
+/** Closes the open affiliations of the matching organisations and opens new ones from `day`, with their current values. */
 async function beginAgain(ctx: Context, which: RawBuilder<boolean>, day: string): Promise<number> {
   await ctx.query(sql`
     update organisations.affiliation a set valid_to = ${day} from organisations.organisation o
@@ -17,10 +17,13 @@ async function beginAgain(ctx: Context, which: RawBuilder<boolean>, day: string)
   return rows.length
 }
 
-/** A new name from this day on. */
+/** Records the organisation's new name in its history from `day`. */
 export const renamed = (ctx: Context, id: string, day: string): Promise<number> => beginAgain(ctx, sql<boolean>`o.id = ${id}`, day)
 
-/** Moves the whole subtree under another path, set-based. @returns how many living organisations have another path */
+/**
+ * Moves a subtree to a new path with set-based SQL.
+ * @returns the number of active organisations moved
+ */
 export async function moveSubtree(ctx: Context, oldPath: string, newPath: string, day: string): Promise<number> {
   await ctx.query(sql`
     update organisations.organisation o set path = ${newPath} || substr(o.path, ${oldPath.length + 1}) where ${isWithin(sql`o.path`, oldPath)}`)
@@ -35,8 +38,9 @@ export async function end(ctx: Context, id: string, path: string, day: string): 
 }
 
 /**
- * Keeps the counters of all superiors of this path.
- * @param below how many living organisations came (or, negative, went) at every level · @param children how many directly
+ * Adjusts the counters of all ancestors of a path.
+ * @param below the change in the number of active descendants
+ * @param children the change in the parent's number of direct children
  */
 export async function countAbove(ctx: Context, path: string, below: number, children: number): Promise<void> {
   const superiors = superiorPaths(path)
@@ -45,7 +49,7 @@ export async function countAbove(ctx: Context, path: string, below: number, chil
     where path = any(${superiors}::text[])`)
 }
 
-/** The latest day on which an affiliation in this subtree began: an earlier change would contradict what is already on record. */
+/** Returns the latest start day of an affiliation in this subtree. A change dated earlier would contradict the history. */
 export async function latestBeginning(ctx: Context, path: string): Promise<string> {
   const { day } = await ctx.get(sql<{ day: string | null }>`
     select max(a.valid_from) as day from organisations.affiliation a
@@ -53,7 +57,7 @@ export async function latestBeginning(ctx: Context, path: string): Promise<strin
   return day ?? '0001-01-01'
 }
 
-/** The day since which the organisation and all its superiors stand where they stand now. */
+/** Returns the day since which the organisation has had its current path. */
 export async function standsSince(ctx: Context, id: string): Promise<string> {
   const { day } = await ctx.get(sql<{ day: string }>`
     select coalesce(max(a.valid_to) filter (where a.path <> o.path), o.established_on) as day

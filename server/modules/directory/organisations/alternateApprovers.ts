@@ -1,4 +1,4 @@
-/** Who may decide where somebody else may not: one has had a hand in it, and there is always another. */
+/** Finds other users who can approve when separation of duties excludes a contributor. */
 import { holds, ofMembership, type Permission, type Role, roleNames, roles } from '#contract/roles'
 import { type Context, opaqueArray, type Contributors, isOneOf, type Node, type LocalizedText, sql } from '#platform'
 import { superiorsOf, ancestorsOf } from './nodes.ts'
@@ -7,7 +7,7 @@ import { seatsOf } from './terms.ts'
 export interface Other {
   accountId: string
   name: string
-  /** The post, in words. */
+  /** The post's display name. */
   role: LocalizedText
   organisationId: string
   organisationName: string
@@ -16,15 +16,16 @@ export interface Other {
 type Place = Pick<Node, 'id' | 'name'>
 type Standing = Place & Pick<Node, 'path'> & { ended?: boolean | undefined; above?: readonly Place[] | undefined }
 
-/** Has the caller a seat in the committee of this organisation today? */
+/** Returns true if the caller is currently on this organisation's committee. */
 export const isSeated = async (ctx: Context, organisationId: string): Promise<boolean> =>
   (await seatsOf(ctx, [organisationId])).some(({ memberId }) => memberId === ctx.account.subjectId)
 
 /**
- * Those who may do this at an organisation today and had no hand in it: its own people, members only with a seat in its committee, and where none of them is left, those of the
- * nearest superior; of an organisation that has ended, always those. Empty when nobody holds such a post.
- * @param place `above`: who stands above it, the nearest first, where that is not a party organisation
- * @param isAble does the role do here, beside having the permission?
+ * Lists users who have the permission today and are not contributors. Looks first at the organisation itself, where ordinary members
+ * qualify only with a committee seat. If none qualifies or the organisation has ended, uses the nearest ancestor that has any. The list may
+ * be empty.
+ * @param place for an agency, pass its ancestors in `above`, nearest first
+ * @param isAble an extra filter on roles that have the permission
  */
 export async function listAlternateApprovers(
   ctx: Context,
@@ -62,7 +63,7 @@ export async function listAlternateApprovers(
   return []
 }
 
-/** Hands for `handleGuarded`, with who may do it instead. */
+/** Extends the contributors for `handleGuarded` with a message that names alternate approvers. */
 export const another = (ctx: Context, node: Standing, permission: Permission, hands: Contributors): Contributors => ({
   ...hands,
   instead: async () => inWords(await listAlternateApprovers(ctx, node, permission, hands)),

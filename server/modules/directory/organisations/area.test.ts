@@ -1,4 +1,4 @@
-/** Organisations are given their own area and founding date, or are corrected to them. */
+/** Setting and correcting an organisation's area and founding date. */
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { putBasics, putChange } from '#contract/directory/organisations'
 import {
@@ -57,7 +57,7 @@ describe('under a prefecture committee whose subordinates copied its area', () =
   })
   afterAll(() => installation.app.close())
 
-  test('a correction reaches those that only copied the area', async () => {
+  test('a correction also applies to descendants that inherited the area', async () => {
     expect(await correct(installation, countyId, { areaCode: city, includeBelow: true })).toMatchObject({ corrected: 5 })
     expect(await read(emptyId)).toMatchObject({ areaCode: city, county: '532301' })
     expect(await read(otherId)).toMatchObject({ areaCode: '532322000000', county: '532322' })
@@ -77,7 +77,7 @@ describe('under a prefecture committee whose subordinates copied its area', () =
     await expectLeadsCommunity(installation, townshipId, communityId)
   })
 
-  test('an administrator cannot choose an unknown area, one outside their own, or their own area', async () => {
+  test("an administrator cannot choose an unknown or outside area, or change their own organisation's area", async () => {
     const admin = await installation.app.signIn('COMMITTEE_ADMIN', await getNode(installation, townshipId))
     const refusal = async (organisationId: string, areaCode: string) => {
       const body = { areaCode, version: (await read(organisationId)).version }

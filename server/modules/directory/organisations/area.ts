@@ -2,8 +2,8 @@
 import { type Context, type Node, type LocalizedText, sql } from '#platform'
 
 /**
- * Says why the caller may not give this area to an organisation. An area opens its reports to the organisation that leads it,
- * so a caller can only choose inside the area of their own organisation.
+ * Returns the reason why the caller may not assign this area, or undefined. The organisation that leads an area can read its reports, so
+ * callers can choose only within their own organisation's area.
  * @param anywhere skips that limit, for the top organisation's own area
  */
 export async function findAreaProblem(ctx: Context, code: string, anywhere = false): Promise<LocalizedText | undefined> {
@@ -21,8 +21,8 @@ export async function findAreaProblem(ctx: Context, code: string, anywhere = fal
 }
 
 /**
- * The node with the county in which it lies, for looking up what belongs to a place, such as reports and government offices.
- * `node.county` is a storage key, and differs after an organisation with records was corrected to another county. Agencies are returned as they are.
+ * Returns the node with its geographic county, for lookups by location such as reports and government offices. `node.county` is a storage
+ * key, which differs if an organisation with records was corrected to another county. Agencies are returned unchanged.
  */
 export async function locate<Place extends Pick<Node, 'id' | 'county'>>(ctx: Context, node: Place): Promise<Place> {
   const found = await ctx.find(

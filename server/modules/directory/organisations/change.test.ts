@@ -1,4 +1,4 @@
-/** Given a small tree — province, two prefectures, counties, townships, branches — what a document changes, and what it may not. */
+/** Tests change documents and their validation on a small tree: a province, two prefectures, counties, townships and branches. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { createTestDatabase, type TestDatabase } from '#test-app'
@@ -55,14 +55,14 @@ const secrets = new Secrets(newKeys())
 const inTree = <T>(work: (ctx: Context) => Promise<T>, caller?: Caller) =>
   transact(pool, work, { now, ...(caller === undefined ? {} : { caller }) })
 
-/** Where an organisation stands now. */
+/** Loads an organisation's current node. */
 async function placeOf(ctx: Context, id: string): Promise<Node> {
   const found = await findNode(ctx, id)
   if (found === undefined) throw new Error(id)
   return found
 }
 
-/** A person who acts as administrator at this organisation. */
+/** Builds a caller who is an administrator at this organisation. */
 async function at(name: string): Promise<Caller> {
   const found = await inTree((ctx) => placeOf(ctx, node(name).id))
   const account = {
@@ -91,7 +91,7 @@ const document = (change: Document['change'], more: Partial<Document> = {}): Doc
   ...more,
 })
 
-/** Carries out a document; what needs another person's word has it. */
+/** Applies a change document, and grants the second approval if one is needed. */
 async function decide(by: string, name: string, change: Document['change'], more: Partial<Document> = {}, id: string = randomUUID()) {
   const caller = await at(by)
   const attempt = () => inTree((ctx) => put(ctx, { secrets }, node(name), id, document(change, more)), caller)
@@ -164,8 +164,8 @@ afterAll(async () => {
   await place.close()
 })
 
-describe('a name', () => {
-  test('is new from its day on, and a question about an earlier day keeps the old one', async () => {
+describe('a rename', () => {
+  test('applies from its effective day, and earlier days keep the old name', async () => {
     const id = randomUUID()
     const change: Document['change'] = { kind: 'RENAME', name: '西镇中心学校党支部', shortName: '中心学校党支部' }
     const record = await decide('甲县委', '学校党支部', change, { version: 1 }, id)
@@ -176,7 +176,7 @@ describe('a name', () => {
     expect(today).toMatchObject({ shortName: '中心学校党支部', nameFull: '中共西镇中心学校党支部', version: 2 })
     expect(before).toMatchObject({ shortName: '学校党支部', nameFull: '中共学校党支部' })
 
-    // Sent twice it is the same record once; the same id with another content is refused, and so is a writer who saw an older version.
+    // A replay returns the same record. The same ID with other content, or a stale version, is rejected.
     expect(await decide('甲县委', '学校党支部', change, { version: 1 }, id)).toEqual(record)
     expect((await refusal(decide('甲县委', '学校党支部', { ...change, shortName: '别名' }, {}, id))).code).toBe('ID_TAKEN')
     expect((await refusal(decide('甲县委', '学校党支部', change, { version: 1 }))).code).toBe('STALE_VERSION')
@@ -189,7 +189,7 @@ describe('a name', () => {
 })
 
 describe('a move', () => {
-  test('takes everything below along, keeps the counters, and yesterday stays as it was', async () => {
+  test('includes all descendants, updates the counters and leaves past days unchanged', async () => {
     const old = node('大村党总支').path
     const plan = await inTree(
       (ctx) => preview(ctx, node('大村党总支'), document({ kind: 'MOVE', newParentId: node('西镇党委').id })),
@@ -224,7 +224,7 @@ describe('a move', () => {
       expect((await listChildren(ctx, node('东镇党委').id, '2026-03-30')).map((row) => row.shortName)).toEqual(['大村党总支'])
       expect(await listChildren(ctx, node('东镇党委').id, undefined)).toEqual([])
       const { items } = await list(ctx, node('西镇党委'), undefined, 10)
-      // Was: the township found only what named itself, so nobody saw what had changed this year.
+      // The list also includes changes to descendants.
       expect(items.map(({ organisationName }) => organisationName)).toEqual(['大村党总支', '学校党支部'])
     })
   })
@@ -233,31 +233,30 @@ describe('a move', () => {
     ['西镇党委', '大村党总支', '大村党总支在西镇党委之内'],
     ['大村党总支', '西镇党委', '已经隶属于'],
     ['西镇党委', '独村党支部', '不能设在党支部之下'],
-  ])('of %s under %s is refused with the reason', async (what, where, reason) => {
+  ])('of %s under %s is rejected with the reason', async (what, where, reason) => {
     const error = await refusal(decide('省委', what, { kind: 'MOVE', newParentId: node(where).id }))
     expect(error.code).toBe('CHANGE_NOT_POSSIBLE')
     expect(error.sentence.zh).toContain(reason)
   })
 
-  test('cannot take effect before the new superior itself came to where it stands', async () => {
+  test("cannot take effect before the new parent's own last move", async () => {
     const under = { kind: 'MOVE', newParentId: node('大村党总支').id } as const
     const error = await refusal(decide('省委', '独村党支部', under, { decidedOn: '2026-03-01', effectiveOn: '2026-03-30' }))
     expect(error.sentence.zh).toContain('已有自2026-03-31起生效的记录')
   })
 
-  test('to a place outside the own scope looks as if that place did not exist', async () => {
+  test("to a parent outside the caller's scope returns NOT_FOUND", async () => {
     expect((await refusal(decide('甲州委', '独村党支部', { kind: 'MOVE', newParentId: node('南镇党委').id }))).code).toBe('NOT_FOUND')
     expect((await refusal(decide('甲州委', '独村党支部', { kind: 'MOVE', newParentId: randomUUID() }))).code).toBe('NOT_FOUND')
   })
 
-  test('by somebody whose remembered node is no longer theirs is refused', async () => {
+  test('means that the former superior can no longer change the organisation through a cached node', async () => {
     expect((await refusal(decide('东镇党委', '上组党支部', { kind: 'DISSOLVE' }))).code).toBe('NOT_FOUND')
   })
 })
 
 describe('a document', () => {
-  // Was: two documents of one number in force, and two neighbours of one name.
-  test('says when its number was used, when the name belongs to a neighbour, and that another person has to agree', async () => {
+  test('preview reports a reused number, a name taken by a sibling, and the need for a second approver', async () => {
     const change = { kind: 'RENAME', name: '西镇中心学校党支部', shortName: '中心学校党支部' } as const
     const seen = await inTree((ctx) => preview(ctx, node('独村党支部'), document(change)), await at('西镇党委'))
     expect(seen.effects.map(({ zh }) => zh).join('')).toContain(
@@ -267,12 +266,12 @@ describe('a document', () => {
     expect(seen.takesTwo).toBe(true)
   })
 
-  test('is entered on the day it takes effect, not before', async () => {
+  test('cannot be entered before its effective day', async () => {
     const error = await refusal(decide('省委', '独村党支部', { kind: 'DISSOLVE' }, { effectiveOn: '2026-04-01' }))
     expect(error.sentence.zh).toContain('还没有到，请在当天或之后录入')
   })
 
-  test('cannot take effect before what is already on record, or before it was decided', async () => {
+  test('cannot take effect before the latest recorded change or its own decision date', async () => {
     const early = { decidedOn: '2026-03-01', effectiveOn: '2026-03-02' }
     expect((await refusal(decide('省委', '大村党总支', { kind: 'MOVE', newParentId: node('东镇党委').id }, early))).sentence.zh).toContain(
       '已有自2026-03-31起生效的记录',
@@ -284,7 +283,7 @@ describe('a document', () => {
 })
 
 describe('members', () => {
-  test('are split off to a new branch beside the old one', async () => {
+  test('are split off to a new sibling branch', async () => {
     members.set(node('独村党支部').id, 9)
     const newId = randomUUID()
     const memberIds = [randomUUID(), randomUUID(), randomUUID()]
@@ -297,7 +296,7 @@ describe('members', () => {
     expect((await inTree(async (ctx) => get(ctx, await placeOf(ctx, newId), undefined))).trail.at(-1)?.name).toBe('西镇党委')
   })
 
-  test('keep a branch from being dissolved, and go along when it is merged', async () => {
+  test('block the dissolution of their branch, but not a merger within the county', async () => {
     expect((await refusal(decide('西镇党委', '独村党支部', { kind: 'DISSOLVE' }))).sentence.zh).toContain('还有9名党员')
     expect((await refusal(decide('西镇党委', '大村党总支', { kind: 'DISSOLVE' }))).sentence.zh).toContain('还有2个直接下级党组织')
     expect((await refusal(decide('省委', '独村党支部', { kind: 'MERGE', into: node('南村党支部').id }))).sentence.zh).toContain(
@@ -318,14 +317,14 @@ describe('members', () => {
   })
 })
 
-describe('on paper', () => {
+describe('exceptions and terms', () => {
   test('an exception is approved by the superior, never by the organisation itself', async () => {
     const change: Document['change'] = { kind: 'EXCEPTION', ruleId: 'ORG-BRANCH-MIN', reason: '边境一线', until: '2027-03-31' }
     expect((await refusal(decide('上组党支部', '上组党支部', change))).sentence.zh).toContain('由上级党组织批准')
     expect((await decide('西镇党委', '上组党支部', change)).change).toEqual(change)
   })
 
-  test('a term seats one secretary', async () => {
+  test('a term can have only one secretary', async () => {
     const seat = { role: '书记', memberId: randomUUID(), name: '王秀英', from: '2026-03-31', until: null, source: 'ELECTED' } as const
     const term = { seq: 1, startOn: '2026-03-31', nominalEndOn: '2031-03-31', extendedTo: null, seats: [seat] }
     expect(
@@ -344,9 +343,9 @@ describe('on paper', () => {
   })
 })
 
-test('a branch is founded and counted, and after all these changes paths and counters agree with the tree', async () => {
+test('after founding a branch and all earlier changes, paths and counters match the tree', async () => {
   const newId = randomUUID()
-  // The last fails its check, as some real ones do: it is kept as the licence has it.
+  // The last code has an invalid check digit, like some real ones. It is stored as printed on the licence.
   const codes = ['91350100M000100Y43', '91110000101623741K', '115300000000000020', '91350100M000100Y44']
   const units = codes.map((creditCode, n) => ({ name: `第${n + 1}茶厂`, creditCode }))
   await decide('甲县委', '东镇党委', {

@@ -1,4 +1,7 @@
-/** A structural change is a document. Planning reads, deciding writes: rows, history, counters, record and event in one transaction. */
+/**
+ * Structural changes, each based on a document. Planning only reads. Applying writes rows, history, counters, record and event in one
+ * transaction.
+ */
 import type { z } from 'zod'
 import { type ChangeRecord, type Preview, putChange } from '#contract/directory/organisations'
 import {
@@ -32,13 +35,13 @@ import { findTerm } from './terms.ts'
 
 export type Recorded = z.output<typeof ChangeRecord>
 
-/** After these people belong elsewhere, answer to others, or are spoken for under another name: they take two. */
+/** These changes need a second approver, because they change members' branch, their superiors or the organisation's name. */
 const takesTwo: readonly Document['change']['kind'][] = ['MOVE', 'MERGE', 'SPLIT', 'DISSOLVE', 'RENAME']
 
-/** After these the organisation is no more. */
+/** These changes end the organisation. */
 const endsWith: readonly Document['change']['kind'][] = ['MERGE', 'DISSOLVE']
 
-/** Only one change of the tree at a time: they are rare, and each must see what the one before did. */
+/** Serialises changes to the tree. They are rare, and each must see the result of the previous one. */
 export const lockTree = (ctx: Context): Promise<unknown> => ctx.query(sql`select pg_advisory_xact_lock(7164031)`)
 
 function planOf(of: Case): Promise<Plan> {
@@ -63,7 +66,7 @@ function planOf(of: Case): Promise<Plan> {
   }
 }
 
-/** What holds for every document. */
+/** Date checks common to all documents. */
 function checkDates(document: Document, today: string): LocalizedText[] {
   return present(
     document.effectiveOn > today && {
@@ -79,7 +82,7 @@ function checkDates(document: Document, today: string): LocalizedText[] {
 
 async function prepare(ctx: Context, node: Node, document: Document): Promise<{ organisation: Stored; plan: Plan }> {
   const organisation = await getStored(ctx, node.id)
-  // The node may be remembered from before a move; what counts is where it stands now.
+  // The node may have been cached before a move, so check the stored path.
   if (!ctx.scope.contains(organisation.path)) throw new DomainError('NOT_FOUND')
   const today = dayOf(ctx.now)
   const plan = await planOf({ ctx, organisation, document, today })
@@ -99,7 +102,9 @@ function refuseBlocked({ blockers }: Plan): void {
   throw new DomainError('CHANGE_NOT_POSSIBLE', { sentence })
 }
 
-/** One document may decide several changes; another document with its number is a mistake, which only people can tell. */
+/**
+ * Warns if the document number was used before. One document may cover several changes, so only the user can tell whether it is a mistake.
+ */
 async function usedBefore(ctx: Context, documentNo: string): Promise<LocalizedText | undefined> {
   const rows = await ctx.query(sql<{ name: string; day: string }>`
     select c.organisation_name as name, c.effective_on as day from organisations.change c join organisations.organisation o on o.id = c.organisation_id
@@ -112,12 +117,12 @@ async function usedBefore(ctx: Context, documentNo: string): Promise<LocalizedTe
   }
 }
 
-/** What the change would do and to whom, and every reason why it cannot be done. */
+/** Returns a change's effects and blockers without applying it. */
 export async function preview(ctx: Context, node: Node, document: Document): Promise<z.output<typeof Preview>> {
   const { organisation, plan } = await prepare(ctx, node, document)
   const { change } = document
   const term = change.kind === 'TERM' ? change.term : await findTerm(ctx, organisation.id, dayOf(ctx.now))
-  // What ends has no thresholds to meet any more.
+  // Thresholds do not apply to an organisation that is ending.
   const findings = endsWith.includes(change.kind) ? [] : await findingsOf(ctx, { ...organisation, term })
   const { blockers, organisationsAffected = 1, membersAffected = 0 } = plan
   const effects = present(...plan.effects, await usedBefore(ctx, document.documentNo))
@@ -128,8 +133,8 @@ const recordColumns = sql`c.id, c.organisation_id, c.organisation_name, c.docume
   c.decided_on, c.effective_on, c.note, c.content as change, c.by_name, c.at`
 
 /**
- * Carries out a document. The same id with the same content is the same record once.
- * @throws DomainError NOT_FOUND, ID_TAKEN, STALE_VERSION, CHANGE_NOT_POSSIBLE with the reasons as its sentence
+ * Applies a change document, with a second approval where required. Idempotent for the same ID and content.
+ * @throws DomainError NOT_FOUND, ID_TAKEN, STALE_VERSION, CHANGE_NOT_POSSIBLE with the reasons as its message
  */
 export const put = (
   ctx: Context,
@@ -139,7 +144,10 @@ export const put = (
   document: Document,
 ): Promise<Recorded> => carryOut(ctx, node, changeId, document, services)
 
-/** The same where a procedure has had the second person's agreement. @param services given where it is still to be asked for */
+/**
+ * Applies a change document.
+ * @param services pass it to require the second approval; omit it if a procedure has already obtained that
+ */
 export async function carryOut(
   ctx: Context,
   node: Node,
@@ -179,9 +187,9 @@ export async function carryOut(
 }
 
 /**
- * What a branch decides about its own groups: from today on, without a document and without its superior.
- * @param node the group, or the branch that founds one
- * @throws DomainError CHANGE_NOT_POSSIBLE with the reasons as its sentence
+ * Applies a branch's change to its own groups from today, without a document or approval.
+ * @param node the group, or the branch that creates one
+ * @throws DomainError CHANGE_NOT_POSSIBLE with the reasons as its message
  */
 export async function decide(ctx: Context, node: Node, change: Document['change']): Promise<void> {
   await lockTree(ctx)
@@ -191,14 +199,17 @@ export async function decide(ctx: Context, node: Node, change: Document['change'
   await plan.apply()
 }
 
-/** Documents that concern this organisation or one below it, newest first, also as the other party (founded, merged into, new superior). */
+/**
+ * Lists change documents of this organisation and its descendants, newest first. Includes those in which it is the other party (founded,
+ * merged into, new parent).
+ */
 export async function list(
   ctx: Context,
   { id, path }: Node,
   cursor: string | undefined,
   limit: number,
 ): Promise<{ items: Recorded[]; next: string | null }> {
-  // Each half by an index of its own: with “or” every document of the province would be read.
+  // A union lets each half use its own index. With "or", the query would scan every document in the province.
   const first = (condition: RawBuilder<boolean>) => sql`(
     select ${recordColumns}, ${keyOfMoment(sql`c.at`)} as key from organisations.change c join organisations.organisation o on o.id = c.organisation_id
     where ${condition} and ${afterCursor(cursor, { at: sql`c.at`, id: sql`c.id` })} order by c.at desc, c.id desc limit ${limit + 1})`
@@ -207,7 +218,7 @@ export async function list(
   return pageOf(rows, limit)
 }
 
-/** Organisations whose members came to this one by a merger. */
+/** Lists the organisations that were merged into this one. */
 export async function mergedInto(ctx: Context, organisationId: string): Promise<Node[]> {
   const merged = await ctx.query(sql<{ id: string }>`
     select organisation_id as id from organisations.change where other_id = ${organisationId} and kind = 'MERGE'`)

@@ -1,4 +1,4 @@
-/** Corrections of what was entered wrongly: area, sector, founding date. They need no document and have no effective date. */
+/** Corrections of data entry errors: area, sector, founding date. They need no document and have no effective date. */
 import { isDeepStrictEqual } from 'node:util'
 import type { BodyOf } from '#contract/operation'
 import type { putBasics } from '#contract/directory/organisations'
@@ -26,16 +26,17 @@ interface Correction {
 /** An organisation with the latest founding date that its history allows, or null when there is no limit. */
 export type Correctable = Stored & { foundedBy: string | null }
 
-/** The living organisations of a subtree, superiors first. */
+/** Lists the active organisations of a subtree, parents first. */
 export const listSubtree = (ctx: Context, path: string): Promise<Correctable[]> =>
   ctx.query(sql<Correctable>`
     select ${allColumns}, (select min(valid_to) - 1 from organisations.affiliation where organisation_id = o.id) as founded_by
     from organisations.organisation o where ${isWithin(sql`o.path`, path)} and o.dissolved_on is null order by o.path`)
 
 /**
- * Writes corrections set-based, each with an event and an audit row. The caller holds `lockTree` and has checked the values.
- * An organisation that comes to lie in another county takes that county as its storage key, unless it has records under the old key.
- * Groups follow their branch.
+ * Writes corrections with set-based SQL, each with an event and an audit row. The caller must have called `lockTree` and validated the
+ * values.
+ * An organisation corrected to another county gets that county as its storage key, unless it has records under the old key. Groups get
+ * their branch's area and key.
  */
 export async function applyCorrections(ctx: Context, corrections: readonly Correction[]): Promise<void> {
   if (corrections.length === 0) return
@@ -100,7 +101,7 @@ async function checkFounding(ctx: Context, id: string, day: string): Promise<voi
     )
 }
 
-/** Those below that have the organisation's area, and whose superiors up to it all have it too. */
+/** Lists the descendants that inherited the area: they and every organisation in between have the same area code. */
 async function listInheriting(ctx: Context, organisation: Stored): Promise<Stored[]> {
   const ids = new Set([organisation.id])
   return (await listSubtree(ctx, organisation.path)).filter(({ id, parentId, areaCode }) => {

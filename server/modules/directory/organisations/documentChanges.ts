@@ -1,4 +1,4 @@
-/** Changes on paper, which move nobody: a new name, an approved exception, a term of office. */
+/** Plans the changes that move no members: a rename, an approved exception, a term of office. */
 import { addYears, findRule, rule } from '#rules'
 import { type Context, put, Scope, sql, update } from '#platform'
 import { spell } from '#modules/directory/areas'
@@ -10,7 +10,7 @@ import { type Case, type ChangeOf, type Plan, present, sameNameBeside, emitOrgan
 import { fullName, tooEarly } from './structure.ts'
 import { findTerm, putTerm, type SeatHeld } from './terms.ts'
 
-/** 更名. */
+/** Plans a rename (更名). */
 export async function rename({ ctx, organisation, document }: Case, change: ChangeOf<'RENAME'>): Promise<Plan> {
   const { begins } = await ctx.get(sql<{ begins: string }>`
     select coalesce(max(valid_from), ${organisation.establishedOn}::date) as begins from organisations.affiliation where organisation_id = ${organisation.id}`)
@@ -39,7 +39,7 @@ export async function rename({ ctx, organisation, document }: Case, change: Chan
   }
 }
 
-/** 例外: the superior approves that a threshold is not met. */
+/** Plans an exception (例外): the superior allows a threshold to be missed. */
 export async function except({ ctx, organisation, document }: Case, change: ChangeOf<'EXCEPTION'>): Promise<Plan> {
   const until = change.until === null ? '' : `，至${change.until}止`
   return {
@@ -81,7 +81,10 @@ export async function except({ ctx, organisation, document }: Case, change: Chan
 
 const nameOfRule = (ruleId: string) => (thresholds.includes(ruleId) ? (findRule(ruleId)?.name_zh ?? ruleId) : ruleId)
 
-/** Seats under the names on record, held by who belongs here or below. Whoever sits there already stays, wherever they belong now. */
+/**
+ * Replaces seat names with the recorded member names, and lists holders from outside the subtree as `strangers`. Current seat holders are
+ * accepted wherever they belong now.
+ */
 async function seated(ctx: Context, path: string, wanted: readonly SeatHeld[], before: readonly SeatHeld[]) {
   const names = await ctx.hooks.find(memberNamesHook)?.(
     ctx,
@@ -96,11 +99,11 @@ async function seated(ctx: Context, path: string, wanted: readonly SeatHeld[], b
   }
 }
 
-/** 班子: a term of office with its seats. The same number replaces the present term, the next number begins a new one. */
+/** Plans a term of office with its seats (班子). The same term number replaces the current term; the next number begins a new one. */
 export async function setTerm({ ctx, organisation, document, today }: Case, change: ChangeOf<'TERM'>): Promise<Plan> {
   const current = await findTerm(ctx, organisation.id, today)
   const { seats: named, strangers } = await seated(ctx, organisation.path, change.term.seats, current?.seats ?? [])
-  // A document changes nothing before its day: whoever comes to a committee that sits already sits there from then on.
+  // A new seat on an existing committee cannot start before the document's effective day.
   const sat = ({ memberId, role }: SeatHeld) => current?.seats.some((seat) => seat.memberId === memberId && seat.role === role) === true
   const sits = current !== null && current.seats.length > 0 && current.seq === change.term.seq
   const day = document.effectiveOn

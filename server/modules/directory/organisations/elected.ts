@@ -1,4 +1,4 @@
-/** Who elects, and a term that comes from an election on the platform. */
+/** Which organisations hold elections, and how an election result becomes a term. */
 import type { Context, Node, LocalizedText, Services } from '#platform'
 import { dayOf } from '#rules'
 import { put } from './change.ts'
@@ -28,7 +28,8 @@ export function whyNoElection({ kind, name, ended }: Node): LocalizedText | unde
 }
 
 /**
- * Enters the reply as the document of this term. Whoever has a new seat and is `vouched` for has its post at once, and whoever has left has it no more.
+ * Records the superior's approval as the term's document. New seat holders listed in `vouched` get their posts immediately, and outgoing
+ * holders lose theirs.
  * @throws DomainError CHANGE_NOT_POSSIBLE
  */
 export async function seatElected(
@@ -41,7 +42,7 @@ export async function seatElected(
   const before = await findTerm(ctx, node.id, today)
   await put(ctx, services, node, id, { documentNo, decidedOn: today, effectiveOn: today, note: '', change: { kind: 'TERM', term } })
   if (before !== null && before.seq !== term.seq) await putTerm(ctx, node.id, { ...before, seats: [] }, term.startOn)
-  // An extension seats nobody.
+  // An extension changes no posts.
   if (before?.seq === term.seq && before.extendedTo !== term.extendedTo) return
   await ctx.hooks.find(assignPostsHook)?.(ctx, services, node, { outgoing: before?.seats ?? [], vouched })
   await seatGuests(ctx, services, node)

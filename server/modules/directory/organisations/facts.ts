@@ -1,4 +1,4 @@
-/** Organisations with their terms, groups and exceptions, many at a time: what the duties are computed from. */
+/** Loads organisations in bulk with their terms, groups and exceptions, as input for computing duties. */
 import { type Context, type RawBuilder, sql } from '#platform'
 import type { Exception } from './findings.ts'
 import type { Kind } from './kinds.ts'
@@ -14,9 +14,9 @@ export interface OrganisationFacts {
   establishedOn: string
   /** First day on which it no longer exists. */
   dissolvedOn: string | null
-  /** All terms on record, the first one first. */
+  /** All recorded terms, oldest first. */
   terms: TermHeld[]
-  /** 党小组, dissolved ones too. */
+  /** Groups (党小组), including dissolved ones. */
   groups: { id: string; establishedOn: string; dissolvedOn: string | null }[]
   /** All approved exceptions, also those not in force today. */
   exceptions: Omit<Exception, 'organisationId'>[]
@@ -32,7 +32,7 @@ const factsWhere = (condition: RawBuilder<boolean>, order: RawBuilder<unknown>) 
       from organisations.exception e where e.organisation_id = o.id) as exceptions
   from organisations.organisation o where ${condition} ${order}`
 
-/** Those of these organisations that are of these kinds; for a group, the branch it is part of. Dissolved ones too. */
+/** Loads the given organisations that are of the given kinds, including dissolved ones. A group's ID selects its branch. */
 export function factsOf(ctx: Context, ids: readonly string[], ofKinds: readonly string[]): Promise<OrganisationFacts[]> {
   return ctx.query(
     factsWhere(
@@ -44,7 +44,7 @@ export function factsOf(ctx: Context, ids: readonly string[], ofKinds: readonly 
   )
 }
 
-/** The next organisations of these kinds after a path, in the order of their paths; from the beginning after the empty path. */
+/** Loads the next page of organisations of these kinds, ordered by path. Pass an empty path for the first page. */
 export function factsAfter(ctx: Context, path: string, ofKinds: readonly string[], limit: number): Promise<OrganisationFacts[]> {
   return ctx.query(factsWhere(sql<boolean>`o.path > ${path} and o.kind = any(${ofKinds}::text[])`, sql`order by o.path limit ${limit}`))
 }

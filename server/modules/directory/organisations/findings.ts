@@ -1,4 +1,4 @@
-/** What the thresholds say of an organisation: sizes, committees, units and terms, with the exceptions its superior approved. */
+/** Checks an organisation against the thresholds for size, committee, units and term, taking approved exceptions into account. */
 import type { z } from 'zod'
 import type { Finding } from '#contract/directory/organisations'
 import { type Context, type RawBuilder, sql } from '#platform'
@@ -31,7 +31,7 @@ export const exceptionsOn = (organisationId: RawBuilder<unknown>, day: string) =
   select rule_id as "ruleId" from organisations.exception
   where organisation_id = ${organisationId} and from_day <= ${day} and (until_day is null or until_day >= ${day})`
 
-/** Members as far as a threshold asks for them: of a whole prefecture none does. */
+/** Counts members only for kinds that have a size threshold. Returns zero for others, such as a prefecture committee. */
 export function headcountOf(
   ctx: Context,
   organisation: Pick<Stored, 'id' | 'county' | 'kind' | 'path'>,
@@ -42,7 +42,7 @@ export function headcountOf(
 
 type Judged = Pick<Stored, 'county' | 'kind' | 'units' | 'establishedOn' | 'dissolvedOn'> & { term: TermHeld | null }
 
-/** What the rules find on a day, given what was read. Nothing is found of an organisation that has been dissolved. */
+/** Evaluates the thresholds for a day from loaded data. A dissolved organisation has no findings. */
 export const judge = (
   of: Judged,
   counts: MemberCounts,
@@ -50,7 +50,7 @@ export const judge = (
   day: string,
 ): z.output<typeof Finding>[] => (of.dissolvedOn === null ? organisationFindings(of, counts, exceptions, day) : [])
 
-/** What the rules find today. */
+/** Loads the counts and exceptions, and evaluates the thresholds for today. */
 export async function findingsOf(ctx: Context, organisation: Stored & { term: TermHeld | null }): Promise<z.output<typeof Finding>[]> {
   const today = dayOf(ctx.now)
   const [counts, exceptions] = await Promise.all([headcountOf(ctx, organisation), ctx.query(exceptionsOn(sql`${organisation.id}`, today))])

@@ -6,7 +6,7 @@ export interface Founding {
   establishedPrecision: (typeof datePrecisions)[number]
 }
 
-/** Stored for an unknown founding date: no party organisation is older, so it exists on every day that is asked about. */
+/** Stored for an unknown founding date. No party organisation is older, so the organisation exists on any day that is queried. */
 const earliest = '1921-07-01'
 
 /** @param date YYYY-MM-DD, YYYY-MM or YYYY; null when unknown */

@@ -1,4 +1,4 @@
-/** The go-live day 上线日期: the platform asks for nothing that was due before it. */
+/** The go-live day (上线日期). Duties that were due before it do not apply. */
 import { type Context, type Node, put, sql } from '#platform'
 import { assertTopOrganisation } from './top.ts'
 

@@ -1,4 +1,4 @@
-/** 党小组: set up, renamed and ended by the branch it belongs to. */
+/** Groups (党小组), which their branch creates, renames and dissolves. */
 import { type Context, DomainError, type Node, sql, validationError } from '#platform'
 import { decide } from './change.ts'
 import { findNode } from './nodes.ts'
@@ -10,13 +10,13 @@ export interface Group {
   leaderId: string | null
 }
 
-/** The living groups of a branch, in the order of their names. */
+/** Lists a branch's active groups, ordered by founding day. */
 export const groupsOf = (ctx: Context, branchId: string): Promise<Group[]> =>
   ctx.query(sql<Group>`
     select id, short_name as name, leader_id from organisations.organisation
     where parent_id = ${branchId} and kind = 'GROUP' and dissolved_on is null order by established_on, path`)
 
-/** @throws DomainError INVALID for what is no group of this branch */
+/** @throws DomainError INVALID if the ID is not a group of this branch */
 export async function mustBeGroup(ctx: Context, branch: Pick<Node, 'id'>, groupId: string): Promise<void> {
   const group = await findNode(ctx, groupId)
   if (group?.kind === 'GROUP' && group.parentId === branch.id) return
@@ -24,7 +24,10 @@ export async function mustBeGroup(ctx: Context, branch: Pick<Node, 'id'>, groupI
   throw validationError('INVALID', 'body.groupId', '这不是本支部的党小组，请从列表中选择。', en)
 }
 
-/** Founds a group of this branch under this id, or gives it another name. @throws DomainError ID_TAKEN, INVALID, CHANGE_NOT_POSSIBLE */
+/**
+ * Creates a group in this branch, or renames it.
+ * @throws DomainError ID_TAKEN, INVALID, CHANGE_NOT_POSSIBLE
+ */
 export async function nameGroup(ctx: Context, branch: Node, id: string, name: string): Promise<void> {
   const known = await findNode(ctx, id)
   if (known !== undefined && (known.kind !== 'GROUP' || known.parentId !== branch.id)) throw new DomainError('ID_TAKEN')
@@ -38,10 +41,12 @@ export async function nameGroup(ctx: Context, branch: Node, id: string, name: st
   await decide(ctx, branch, { kind: 'CREATE', newId: id, units: [], contactName: '', contactPhone: '', ...to })
 }
 
-/** Who leads it from now on. */
 export const leadGroup = (ctx: Context, groupId: string, leaderId: string | null): Promise<unknown> =>
   ctx.query(sql`update organisations.organisation set leader_id = ${leaderId} where id = ${groupId}`)
 
-/** Ends a group in which nobody is any more; ended already, it stays so. @throws DomainError CHANGE_NOT_POSSIBLE */
+/**
+ * Dissolves an empty group. Idempotent.
+ * @throws DomainError CHANGE_NOT_POSSIBLE
+ */
 export const endGroup = async (ctx: Context, group: Node): Promise<void> =>
   group.ended ? undefined : decide(ctx, group, { kind: 'DISSOLVE' })

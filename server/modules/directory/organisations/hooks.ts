@@ -3,7 +3,7 @@ import { type Context, defineHook, defineSingleHook, type RawBuilder, type Scope
 import { type Kind, kinds } from './kinds.ts'
 import { isWithin } from './paths.ts'
 
-/** Members of one organisation: `full` 正式党员, `all` with those on probation. */
+/** `full` counts full members (正式党员); `all` also includes probationary members. */
 export interface MemberCounts {
   full: number
   all: number
@@ -11,21 +11,21 @@ export interface MemberCounts {
 
 type Count = (ctx: Context, among: RawBuilder<unknown>) => Promise<MemberCounts>
 
-/** How members are counted; given a relation (county, organisation id), sums over it in one statement. */
+/** Sums the member counts over a relation (county, organisation id) in one statement. */
 export const memberCountsHook = defineSingleHook<Count>('organisations.memberCounts')
 
 type Names = (ctx: Context, ids: readonly string[], scope?: Scope) => Promise<Map<string, string>>
 
-/** Names on record of those of these people who belong inside the scope, the caller's unless told, by id. */
+/** Maps member IDs to names, for members in the scope (by default the caller's). */
 export const memberNamesHook = defineSingleHook<Names>('organisations.memberNames')
 
-/** What still goes on at an organisation that is to end: what becomes of it, and what has to be finished first. */
+/** Unfinished work at an organisation that is about to end: the effects on that work, and the items that must be finished first. */
 export interface OpenWork {
   effects: LocalizedText[]
   blockers: LocalizedText[]
 }
 
-/** @param isMerged another organisation goes on with its affairs */
+/** @param isMerged true if another organisation takes over the work */
 export type FindOpenWork = (ctx: Context, organisation: { id: string; county: string }, isMerged: boolean) => Promise<OpenWork>
 
 /** Finds a module's unfinished work at an organisation. Keyed by module name. */
@@ -39,13 +39,13 @@ export async function findOpenWork(ctx: Context, organisation: { id: string; cou
 const counted = async (ctx: Context, among: RawBuilder<unknown>): Promise<MemberCounts> =>
   ctx.hooks.find(memberCountsHook)?.(ctx, among) ?? { full: 0, all: 0 }
 
-/** Members who belong to this organisation directly. */
+/** Counts the organisation's direct members. */
 export const countMembers = (ctx: Context, { county, id }: { county: string; id: string }): Promise<MemberCounts> =>
   counted(ctx, sql`select ${county}::text, ${id}::uuid`)
 
 const holders: readonly Kind[] = (Object.keys(kinds) as Kind[]).filter((kind) => kinds[kind].holdsMembers)
 
-/** Members of this organisation and everything below. */
+/** Counts the members of the organisation and its descendants. */
 export const countMembersWithin = (ctx: Context, path: string): Promise<MemberCounts> =>
   counted(
     ctx,

@@ -1,4 +1,4 @@
-/** Organisations: the tree everything else belongs to, its history, its changes by document, terms and seats. */
+/** The tree of party organisations, with its history, change documents, terms and seats. Other modules attach their data to it. */
 import type { Module } from '#platform'
 import { measures } from './places.ts'
 import { routes } from './routes.ts'

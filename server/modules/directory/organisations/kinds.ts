@@ -37,7 +37,7 @@ export const kinds: Record<Kind, KindOf> = {
 
 export const nameOfKind = (kind: Kind): LocalizedText => within(organisationKinds.words[kind])
 
-/** The reason why this kind cannot stand under that one, or undefined when it can. */
+/** Returns the reason why `kind` cannot be a child of `superior`, or undefined if it can. */
 export function misplaced(kind: Kind, superior: Kind): LocalizedText | undefined {
   if (kinds[kind].under.includes(superior)) return undefined
   const [own, above] = [nameOfKind(kind), nameOfKind(superior)]

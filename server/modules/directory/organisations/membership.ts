@@ -1,4 +1,4 @@
-/** Changes by which members come to another organisation: merging and splitting. The members themselves follow the events. */
+/** Plans mergers and splits. The members module moves the members when it receives the events. */
 import type { Context, LocalizedText } from '#platform'
 import { addOrganisations } from './add.ts'
 import { countAbove, end, latestBeginning } from './affiliations.ts'
@@ -25,7 +25,7 @@ const holdsNoMembers = (name: string) => ({
   en: `No members belong to ${name} directly; move or dissolve it instead.`,
 })
 
-/** 合并: this organisation's members go to another one, and it is dissolved. */
+/** Plans a merger (合并): the members move to another organisation, and this one is dissolved. */
 export async function merge({ ctx, organisation, document }: Case, change: ChangeOf<'MERGE'>): Promise<Plan> {
   const into = await getOther(ctx, change.into)
   const members = await countMembers(ctx, organisation)
@@ -71,7 +71,7 @@ export async function merge({ ctx, organisation, document }: Case, change: Chang
   }
 }
 
-/** Whoever goes leaves the seat in the committee they go from; without a secretary the branch has to elect. */
+/** Describes the committee seats that end because their holders leave. A branch that loses its secretary must elect another. */
 async function leavesSeats(ctx: Context, { id, shortName }: Stored, memberIds: readonly string[]): Promise<LocalizedText[]> {
   const seats = (await seatsOf(ctx, [id])).filter(({ memberId }) => memberIds.includes(memberId))
   if (seats.length === 0) return []
@@ -84,7 +84,7 @@ async function leavesSeats(ctx: Context, { id, shortName }: Stored, memberIds: r
   ]
 }
 
-/** 拆分: named members leave for a new organisation of the same kind under the same superior. */
+/** Plans a split (拆分): the listed members move to a new organisation of the same kind under the same parent. */
 export async function split({ ctx, organisation, document }: Case, change: ChangeOf<'SPLIT'>): Promise<Plan> {
   const superiorPath = organisation.path.slice(0, organisation.path.slice(0, -1).lastIndexOf('/') + 1)
   const path = pathUnder(superiorPath, change.newId)

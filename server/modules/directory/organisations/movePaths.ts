@@ -1,12 +1,12 @@
-/** What is kept below an organisation follows it when it moves, so that scopes keep finding it. */
+/** Updates the `path` of dependent rows when an organisation moves, so that scoped queries still find them. */
 import { type Context, type Event, type Projection, sql } from '#platform'
 import { isWithin } from './paths.ts'
 
 const moved = 'organisations.organisation.moved'
 
 /**
- * Corrects paths after a move; other events change nothing, nor does the same one again.
- * @param tables those with a column `path`, or a table with a column of another name
+ * Rewrites paths after a move event and ignores other events. Idempotent.
+ * @param tables names of tables with a `path` column, or [table, column] pairs
  */
 export async function followMove(
   ctx: Context,
@@ -23,17 +23,17 @@ export async function followMove(
   }
 }
 
-/** The projection of a module for which moves are all there is to follow. */
+/** Builds the projection for a module that only needs its paths updated after moves. */
 export const followingMoves = (module: string, tables: Parameters<typeof followMove>[2]): Projection => ({
   name: `${module}.followOrganisations`,
   listens: [moved],
   async apply(ctx, events) {
     for (const event of events) await followMove(ctx, event, tables)
   },
-  // Paths are corrected in place; reading the same moves again changes nothing.
+  // Nothing to clear: paths are updated in place, and a replay changes nothing.
   async reset() {},
 })
 
-/** Each organisation the events tell of, once; where somebody came from too. */
+/** Returns the IDs of the organisations that the events concern, including the source of a transfer or split. */
 export const touchedBy = (events: Parameters<Projection['apply']>[1]): Set<string> =>
   new Set(events.flatMap(({ nodeId, data }) => (typeof data.from === 'string' ? [nodeId, data.from] : [nodeId])))

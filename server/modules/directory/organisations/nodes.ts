@@ -1,23 +1,23 @@
-/** Organisations as places in the hierarchy: what the platform and the modules above ask for. */
+/** Lookup of organisations as hierarchy nodes, for the platform and other modules. */
 import { type Context, type Node, type RawBuilder, sql } from '#platform'
 import type { Kind } from './kinds.ts'
 import { isWithin, superiorPaths } from './paths.ts'
 
-/** Organisations as nodes of the hierarchy, dissolved ones too; their names are the everyday ones. Ids that do not exist are left out. */
+/** Loads organisations as nodes with their short names, including dissolved ones. Unknown IDs are skipped. */
 export function findNodes(ctx: Context, ids: readonly string[]): Promise<Node[]> {
   return ctx.query(sql<Node>`
     select id, path, county, short_name as name, kind, parent_id, dissolved_on is not null as ended
     from organisations.organisation where id = any(${ids}::uuid[])`)
 }
 
-/** One of them. */
+/** Like `findNodes`, for one ID. */
 export const findNode = async (ctx: Context, id: string): Promise<Node | undefined> => (await findNodes(ctx, [id]))[0]
 
-/** SQL: the everyday name of an organisation. */
+/** SQL: the short name of an organisation. */
 export const nameOf = (id: RawBuilder<unknown>) =>
   sql<string>`(select named.short_name from organisations.organisation named where named.id = ${id})`
 
-/** Everyday names by id; ids that do not exist are left out. */
+/** Maps IDs to short names. Unknown IDs are skipped. */
 export async function namesOf(ctx: Context, ids: readonly string[]): Promise<Map<string, string>> {
   if (ids.length === 0) return new Map()
   const rows = await ctx.query(sql<{ id: string; name: string }>`
@@ -33,7 +33,7 @@ export interface Superior {
   county: string
 }
 
-/** All superiors of these paths by their own path, with the names they carry today or carried on a day. */
+/** Loads all ancestors of these paths, keyed by path, with their names today or on `asOf`. */
 export async function superiorsOf(ctx: Context, paths: readonly string[], asOf?: string): Promise<Map<string, Superior>> {
   const wanted = [...new Set(paths.flatMap(superiorPaths))]
   if (wanted.length === 0) return new Map()
@@ -47,18 +47,18 @@ export async function superiorsOf(ctx: Context, paths: readonly string[], asOf?:
   return new Map((await ctx.query(query)).map((row) => [row.path, row]))
 }
 
-/** The superiors of one path, the highest first. */
+/** Picks the ancestors of one path from the result of `superiorsOf`, root first. */
 export const ancestorsOf = (path: string, superiors: ReadonlyMap<string, Superior>): Superior[] =>
   superiorPaths(path).flatMap((above) => superiors.get(above) ?? [])
 
-/** In words, who stands between this node and a path below it. */
+/** Formats the names of the organisations between a node and a descendant path, as a breadcrumb. */
 export const trailBetween = (node: Pick<Node, 'path'>, path: string, superiors: ReadonlyMap<string, Superior>): string =>
   ancestorsOf(path, superiors)
     .filter((superior) => superior.path.length > node.path.length)
     .map(({ name }) => name)
     .join(' › ')
 
-/** One row for each living organisation inside a subtree, in the order of their paths; for counters and duties kept per organisation. */
+/** Lists the active organisations of the given kinds in a subtree, ordered by path. Used for per-organisation counters and duties. */
 export function listNodes(ctx: Context, path: string, ofKinds: readonly Kind[]): Promise<(Node & { establishedOn: string })[]> {
   return ctx.query(sql<Node & { establishedOn: string }>`
     select id, path, county, short_name as name, kind, parent_id, false as ended, established_on

@@ -1,7 +1,7 @@
 /**
- * 登记信息: each of the list can be put right by the branch's own secretary, whatever is added to it.
+ * A branch secretary can edit every registration detail (登记信息). Fields added to the list are tested automatically.
  *
- * Seen to fail: with members shown everything, with the version not asked for, and with what was not sent taken as empty.
+ * The tests catch these mutations: showing members all fields, not checking the version, and treating omitted fields as empty.
  */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { getOrganisation } from '#contract/directory/organisations'
@@ -23,7 +23,7 @@ afterAll(() => testApp.close())
 
 const read = (person: Person) => person.call(getOrganisation, { params })
 
-test.each(particulars)('%s is put right, and read by whom it is for', async (name) => {
+test.each(particulars)('%s can be updated, and members see it only if it is public', async (name) => {
   const { type, open } = particularFields[name]
   const said = type === 'phone' ? '0873-5221234' : '某处12号'
   const { particulars: before, version } = await read(secretary)
@@ -33,7 +33,7 @@ test.each(particulars)('%s is put right, and read by whom it is for', async (nam
   expect((await read(member)).particulars[name]).toBe(open ? said : undefined)
 })
 
-test('nobody writes over what they have not seen; the same again is no change, and each change is on record', async () => {
+test('a stale version is rejected, a repeat changes nothing, and each change is audited', async () => {
   const { version } = await read(secretary)
   const changed = await secretary.call(putParticulars, { params, body: { contactName: '李阿普', version } })
   expect(changed.version).toBe(version + 1)
@@ -49,7 +49,7 @@ test('nobody writes over what they have not seen; the same again is no change, a
   expect(written.slice(-2).map(({ account }) => account)).toEqual([secretary.accountId, town.accountId])
 })
 
-test('a telephone that is none is refused at its field', async () => {
+test('an invalid phone number is rejected with a field error', async () => {
   const { version } = await read(secretary)
   expect(await secretary.refusal(putParticulars, { params, body: { contactPhone: '没有', version } })).toMatchObject({
     status: 400,

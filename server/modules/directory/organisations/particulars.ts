@@ -1,4 +1,6 @@
-/** 登记信息: plain fields of an organisation, kept together in one column and listed in contract/directory/particulars.ts. */
+/**
+ * Registration details (登记信息): simple fields of an organisation, stored in one column and defined in contract/directory/particulars.ts.
+ */
 import { isDeepStrictEqual } from 'node:util'
 import type { z } from 'zod'
 import type { BodyOf } from '#contract/operation'
@@ -8,16 +10,18 @@ import { type Context, DomainError, type Node, sql } from '#platform'
 
 export type Particulars = z.output<typeof Schema>
 
-/** Without those of which nothing is known. */
 export const known = (given: Particulars): Particulars => Object.fromEntries(Object.entries(given).filter(([, text]) => text !== ''))
 
-/** What the caller may see of them: some are for offices only. */
+/** Returns the fields that the caller may see. Some are only for office holders. */
 export const shownTo = ({ caller }: Context, all: Particulars): Particulars =>
   caller.post === null || isOffice(caller.post.role)
     ? all
     : Object.fromEntries(particulars.flatMap((name) => (particularFields[name].open && name in all ? [[name, all[name]]] : [])))
 
-/** Puts some of them right. The same again is no change. @throws DomainError NOT_FOUND, STALE_VERSION */
+/**
+ * Updates the given fields. Idempotent.
+ * @throws DomainError NOT_FOUND, STALE_VERSION
+ */
 export async function correct(ctx: Context, node: Node, { version, ...given }: BodyOf<typeof putParticulars>) {
   const before = await ctx.get(sql<{ particulars: Particulars; version: number }>`
     select particulars, version from organisations.organisation where id = ${node.id}`)

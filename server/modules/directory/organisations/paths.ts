@@ -13,7 +13,7 @@ export function superiorPaths(path: string): string[] {
   return segments.slice(1).map((_, i) => `${segments.slice(0, i + 1).join('/')}/`)
 }
 
-/** SQL: the same of the path in this column, as an array. */
+/** SQL: like `superiorPaths`, for a column. Returns an array. */
 export const superiorPathsOf = (column: RawBuilder<unknown>): RawBuilder<string[]> => sql<string[]>`
   array(select array_to_string(segments[1:n], '/') || '/' from string_to_array(rtrim(${column}, '/'), '/') segments, generate_series(1, cardinality(segments) - 1) n)`
 

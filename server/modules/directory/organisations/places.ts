@@ -1,11 +1,14 @@
-/** Where organisations stand and stood, as a relation for what is counted per organisation and added up for its superiors. */
+/** SQL relations for organisations' current and past positions in the tree, used to roll counts up to their ancestors. */
 import { type Counted, type RawBuilder, sql } from '#platform'
 import { isWithin } from './paths.ts'
 
 /** Kinds that are counted as branches 党支部. */
 export const branchKinds = ['BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH']
 
-/** SQL: one row for each living branch: `county`, `organisation_id`, `branches` (1). @param among a relation of ids, or undefined for all organisations */
+/**
+ * SQL: one row per active branch: `county`, `organisation_id`, `branches` (1).
+ * @param among a relation of IDs, or undefined for all organisations
+ */
 export const branchesOf = (among: RawBuilder<unknown> | undefined): RawBuilder<unknown> => sql`
   select county, id as organisation_id, 1 as branches from organisations.organisation
   where kind = any(${branchKinds}::text[]) and dissolved_on is null and ${among === undefined ? sql`true` : sql`id in (${among})`}`
@@ -19,21 +22,23 @@ export const measures: readonly Counted[] = [
   },
 ]
 
-/** SQL: the ids of these organisations and of all that were ever above them, for `with recursive`. */
+/** SQL: a `with recursive` term for the IDs of these organisations and all their past and present ancestors. */
 const upwards = (among: RawBuilder<unknown>) => sql`
   line as (
     select i.id from (${among}) i(id)
     union select a.parent_id from line l join organisations.affiliation a on a.organisation_id = l.id where a.parent_id is not null),`
 
 /**
- * SQL: under whom organisations stood, month by month, dissolved ones too: a row for each time between two changes of any superior, with `county`,
- * `organisation_id`, `since` (the first month, empty for the first row), `until` (the first month in which it no longer holds, null while it does),
- * and itself with all its superiors, the highest first, as `adds_to` and `adds_to_counties`.
+ * SQL: the ancestors of organisations by month, including dissolved ones. One row per period with the same ancestors:
+ * - `county`, `organisation_id`
+ * - `since`: the first month; empty in the first row
+ * - `until`: the first month after the period; null for the current one
+ * - `adds_to`, `adds_to_counties`: the ancestors and the organisation itself, root first
  *
- * A month belongs to those who were superiors on its last day, the running month to those of today (nothing takes effect in the future).
- * Months before an organisation was founded and after it ended, in which there is hardly anything to count, go with its first and its last place.
- * Superiors are followed step by step through their own history, so that in every month each has exactly one superior and sums are sums.
- * @param among a relation of ids, or undefined for all organisations
+ * A month counts for the ancestors on its last day. The current month uses today's, because no change takes effect in the future. Months
+ * before the founding and after the dissolution, which rarely have data, use the first and last position. Each ancestor's own history is
+ * followed, so every organisation has exactly one parent per month and totals add up.
+ * @param among a relation of IDs, or undefined for all organisations
  */
 export const placesOf = (among: RawBuilder<unknown> | undefined): RawBuilder<unknown> => sql`
   with recursive ${among === undefined ? sql`` : upwards(among)} stood as materialized (
@@ -58,30 +63,30 @@ export const placesOf = (among: RawBuilder<unknown> | undefined): RawBuilder<unk
     select c.*, lag(c.adds_to) over (partition by c.organisation_id order by c.since) as before from climbed c where c.above is null) p
   where before is distinct from adds_to`
 
-/** SQL: ids of this organisation and everything that stands below it or ever stood below it, dissolved ones too. */
+/** SQL: the IDs of this organisation and all its past and present descendants, including dissolved ones. */
 export const everBelow = (organisationId: string): RawBuilder<unknown> => sql`
   with recursive below as (
     select ${organisationId}::uuid as id
     union select a.organisation_id from below b join organisations.affiliation a on a.parent_id = b.id)
   select id from below`
 
-/** SQL: ids of the living organisations inside this subtree, its head included. */
+/** SQL: the IDs of the active organisations in a subtree, including its root. */
 export const livingWithin = (path: string): RawBuilder<unknown> =>
   sql`select id from organisations.organisation where ${isWithin(sql`path`, path)} and dissolved_on is null`
 
-/** SQL: `county` and `organisation_id` of the organisations of one county, dissolved ones too. */
+/** SQL: `county` and `organisation_id` of one county's organisations, including dissolved ones. */
 export const organisationsOf = (county: string): RawBuilder<unknown> =>
   sql`select county, id as organisation_id from organisations.organisation where county = ${county}`
 
-/** SQL: living organisations directly below these, with what a list shows. */
+/** SQL: the active direct children of these organisations, with the list columns. */
 export const directlyBelow = (superiorIds: readonly string[]): RawBuilder<unknown> => sql`
   select o.id, o.county, o.parent_id, o.path, o.name, o.short_name, o.kind, o.area_code, o.children from organisations.organisation o
   where o.parent_id = any(${superiorIds}::uuid[]) and o.dissolved_on is null`
 
 /**
- * SQL: organisations that stood directly below this one on the last day of a month or ended under it in that month, with what a list shows and
- * `stays`: it stands there still, and `ended`: it has been dissolved.
- * @param month `2026-03`
+ * SQL: the direct children on the last day of a month, plus those dissolved during it. Has the list columns, `stays` (it still has this
+ * parent) and `ended` (it is dissolved).
+ * @param month for example `2026-03`
  */
 export const stoodBelow = (superiorId: string, month: string): RawBuilder<unknown> => sql`
   select o.id, o.county, a.parent_id, o.path, o.name, o.short_name, o.kind, o.area_code, o.children, o.parent_id = a.parent_id as stays,

@@ -1,4 +1,7 @@
-/** A change is planned first: what it does to whom and why it may not be done. The preview shows the plan, the decision carries it out. */
+/**
+ * Types and shared checks for change plans. A plan lists a change's effects and blockers. A preview shows the plan; saving the document
+ * applies it.
+ */
 import type { BodyOf } from '#contract/operation'
 import type { putChange } from '#contract/directory/organisations'
 import { type Context, DomainError, type Node, type LocalizedText, sql } from '#platform'
@@ -10,21 +13,21 @@ export type Document = BodyOf<typeof putChange>
 export type ChangeOf<K extends Document['change']['kind']> = Extract<Document['change'], { kind: K }>
 
 export interface Plan {
-  /** What will be different. */
+  /** Descriptions of the change's effects. */
   effects: LocalizedText[]
-  /** Why it cannot be done; empty when it can. */
+  /** Reasons why the change is not possible; empty if it is. */
   blockers: LocalizedText[]
-  /** One unless told. */
+  /** Default: 1. */
   organisationsAffected?: number
-  /** None unless told. */
+  /** Default: 0. */
   membersAffected?: number
   /** The other organisation it concerns, if any. */
   otherId?: string
-  /** Carries it out and emits its events. */
+  /** Writes the change and emits its events. */
   apply(): Promise<void>
 }
 
-/** What every kind of change needs to know. */
+/** The input common to all kinds of change. */
 export interface Case {
   ctx: Context
   organisation: Stored
@@ -33,20 +36,23 @@ export interface Case {
   today: string
 }
 
-/** The other organisation of a change. @throws DomainError NOT_FOUND outside the caller's scope, as if it did not exist */
+/**
+ * Loads the other organisation of a change.
+ * @throws DomainError NOT_FOUND if it does not exist or is outside the caller's scope
+ */
 export async function getOther(ctx: Context, id: string): Promise<Stored> {
   return ctx.get(
     sql<Stored>`select ${allColumns} from organisations.organisation o where o.id = ${id} and ${ctx.scope.covers(sql`o.path`)}`,
   )
 }
 
-/** @throws DomainError ID_TAKEN when an organisation has this id already */
+/** @throws DomainError ID_TAKEN if an organisation already has this ID or path */
 export async function refuseTaken(ctx: Context, id: string, path: string): Promise<void> {
   const taken = await ctx.find(sql`select from organisations.organisation where id = ${id} or path = ${path}`)
   if (taken !== undefined) throw new DomainError('ID_TAKEN')
 }
 
-/** Keeps those that are there. */
+/** Drops false and undefined entries. */
 export const present = (...sentences: (LocalizedText | false | undefined)[]): LocalizedText[] =>
   sentences.filter((s): s is LocalizedText => s !== undefined && s !== false)
 
@@ -55,7 +61,10 @@ export const endedAlready = (name: string): LocalizedText => ({
   en: `${name} has been dissolved and cannot be changed.`,
 })
 
-/** Somebody beside it is called so already: nobody could tell the two apart. @param id of whoever is to bear the name */
+/**
+ * Returns a blocker if an active sibling has the same short name, because users could not tell them apart.
+ * @param id the organisation that will have the name
+ */
 export async function sameNameBeside(
   ctx: Context,
   parentId: string | null,
@@ -72,7 +81,7 @@ export async function sameNameBeside(
       }
 }
 
-/** Emits what happened to this organisation; the audit has the document. */
+/** Emits an organisation event without an audit row. The change document has its own. */
 export function emitOrganisationEvent(
   ctx: Context,
   what: string,

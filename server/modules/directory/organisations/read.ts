@@ -1,4 +1,4 @@
-/** Reading organisations, today or as they stood on a day. */
+/** Reads organisations as of today or a past day. */
 import type { z } from 'zod'
 import type { Organisation } from '#contract/directory/organisations'
 import { type Context, type Node, sql } from '#platform'
@@ -11,23 +11,26 @@ import { superiorPathsOf } from './paths.ts'
 import { allColumns, asListed, type OrganisationRow, rowColumns, type Stored } from './rows.ts'
 import { findTerm, seatedOn, termOn } from './terms.ts'
 
-/** The organisation as stored now, dissolved ones too. @throws DomainError NOT_FOUND */
+/**
+ * Loads the current row, even of a dissolved organisation.
+ * @throws DomainError NOT_FOUND
+ */
 export const getStored = (ctx: Context, id: string) =>
   ctx.get(sql<Stored>`select ${allColumns} from organisations.organisation o where o.id = ${id}`)
 
-/** SQL: does this affiliation hold on the day? */
+/** SQL condition: affiliation `a` is valid on the day. */
 const holdsOn = (day: string) => sql`a.valid_from <= ${day} and (a.valid_to is null or a.valid_to > ${day})`
 
-/** The affiliation of the day; after its dissolution, the last one. Before the first there is none. */
+/** SQL: each organisation's affiliation on a day. After a dissolution it is the last one; before the founding there is none. */
 const affiliationOn = (day: string) => sql`
   select distinct on (organisation_id) * from organisations.affiliation a where a.valid_from <= ${day} order by organisation_id, valid_from desc`
 
-/** Organisations below this path on a day: `below` at every level, `children` directly. */
+/** SQL: the counts of descendants (`below`) and direct children (`children`) on a day. */
 const countsOn = (day: string) => sql`
   (select count(*)::int from organisations.affiliation a where a.parent_id = o.id and ${holdsOn(day)}) as children,
   (select count(*)::int from organisations.affiliation a where a.path > o.path and a.path < rtrim(o.path, '/') || '0' and ${holdsOn(day)}) as below`
 
-/** Stored columns with name, superior and path of the day in the place of today's. */
+/** SQL: the stored columns, with name, parent and path as of the day. */
 const asOfColumns = (
   day: string,
 ) => sql`o.id, a.name, a.short_name, o.kind, a.parent_id, o.area_code, o.county, a.path, a.name_full, o.org_code, o.sector,
@@ -37,10 +40,10 @@ const asOfColumns = (
 type Whole = z.output<typeof Organisation>
 
 /**
- * One organisation with its superiors, its term and what its thresholds say.
- * @param node it, or as it was remembered a few seconds ago
- * @param asOf a day that is not after today gives the answer of that day, for ever the same; thresholds are only judged today
- * @throws DomainError NOT_FOUND before it was established
+ * Loads an organisation with its ancestors, term and threshold findings.
+ * @param node may come from a cache and be a few seconds old
+ * @param asOf a past day returns the state on that day; thresholds are evaluated only for today
+ * @throws DomainError NOT_FOUND for a day before its founding
  */
 export async function get(ctx: Context, node: Node, asOf: string | undefined): Promise<Whole> {
   const today = dayOf(ctx.now)
@@ -48,7 +51,7 @@ export async function get(ctx: Context, node: Node, asOf: string | undefined): P
   return { ...whole, particulars: shownTo(ctx, whole.particulars) }
 }
 
-/** In one statement, and one for the members: this is what every page of an organisation begins with. */
+/** Uses one statement, plus one for member counts, because every organisation page starts with this call. */
 async function getToday(ctx: Context, node: Node, today: string): Promise<Whole> {
   const [{ path: _path, exceptions, term, ...organisation }, counts] = await Promise.all([
     ctx.get(sql<Stored & Pick<Whole, 'term' | 'trail'> & { exceptions: { ruleId: string }[] }>`
@@ -76,7 +79,7 @@ async function getPast(ctx: Context, id: string, day: string): Promise<Whole> {
   return { ...organisation, term, trail: superiors.map(({ id: superiorId, name, kind }) => ({ id: superiorId, name, kind })), findings: [] }
 }
 
-/** Organisations directly below, living ones, by path; with `asOf` those of that day under the names of that day. */
+/** Lists the active direct children in display order. With `asOf`, lists the children and names of that day. */
 export async function listChildren(ctx: Context, id: string, asOf: string | undefined): Promise<OrganisationRow[]> {
   if (asOf === undefined || asOf >= dayOf(ctx.now)) {
     return ctx.query(sql<OrganisationRow>`

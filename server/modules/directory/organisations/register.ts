@@ -1,4 +1,4 @@
-/** The opening balance: organisations that existed before the platform are registered in bulk, and removed again while they are unused. */
+/** Bulk registration of organisations that predate the platform, and their removal while they are still unused. */
 import { type Context, insert, relation, sql } from '#platform'
 import { addOrganisations, type NewOrganisation, recountAll } from './add.ts'
 import { emitOrganisationEvent } from './plan.ts'
@@ -11,7 +11,7 @@ export interface OpeningTerm {
   nominalEndOn: string
 }
 
-/** Adds organisations without a document. They are not announced as foundings. The caller holds `lockTree`. */
+/** Adds organisations without a document. Emits `registered` events, not `created`. The caller must have called `lockTree`. */
 export async function registerOrganisations(ctx: Context, rows: readonly NewOrganisation[]): Promise<void> {
   if (rows.length === 0) return
   await addOrganisations(ctx, rows)
@@ -60,7 +60,7 @@ export async function removeUnused(ctx: Context, organisations: readonly Stored[
     union select a.parent_id from organisations.affiliation a join asked on asked.id = a.parent_id
       where not exists (select from asked below where below.id = a.organisation_id)`)
   const kept = new Set(used.map(({ id }) => id))
-  // Subordinates first: one that stays keeps its superiors, and the counters subtract it before its superior goes.
+  // Children first: a retained child also retains its ancestors, and counters must subtract a child before its parent is removed.
   const deepestFirst = organisations.toSorted((a, b) => b.path.length - a.path.length)
   for (const { id, parentId } of deepestFirst) if (kept.has(id) && parentId !== null) kept.add(parentId)
   const removed = deepestFirst.filter(({ id }) => !kept.has(id))

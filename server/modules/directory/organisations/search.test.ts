@@ -1,4 +1,4 @@
-/** Given the demo: what people type, and what they find inside their scope. */
+/** Tests organisation search and its scope on the demo data. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { areas, spell } from '#modules/directory/areas'
 import { createTestDatabase, type TestDatabase } from '#test-app'
@@ -14,7 +14,7 @@ let pool: Pool
 beforeAll(async () => {
   place = await createTestDatabase()
   pool = withHooks(openPool(place.url, 'jobs', 4), createHookRegistry([areas, organisations]))
-  // Neither seed asks the platform for anything.
+  // Neither seed uses services.
   const services = {} as Services
   await transact(pool, async (ctx) => areas.seed?.(ctx, services))
   await transact(pool, async (ctx) => organisations.seed?.(ctx, services))
@@ -35,7 +35,7 @@ async function scopeOf(id: string): Promise<Scope> {
 
 const province = () => scopeOf(demoId('committee', '530000000000'))
 
-test('the demo holds the whole province down to the townships and the branch of the first story', async () => {
+test('the demo has committees for the whole province down to townships, and the 隔界村 branch', async () => {
   const counts = await reading((ctx) =>
     ctx.query(sql<{ level: string; rows: number }>`
     select a.level, count(*)::int as rows from organisations.organisation o join areas.area a on a.code = o.area_code
@@ -46,7 +46,7 @@ test('the demo holds the whole province down to the townships and the branch of 
   expect(branch).toMatchObject({ name: '隔界村党支部', county: '532530', kind: 'BRANCH' })
 })
 
-test.each(['隔界村', '隔界村党支部', 'gejiecun', 'gjcdzb', '金水河镇隔界村'])('%s finds the branch and says where it stands', async (q) => {
+test.each(['隔界村', '隔界村党支部', 'gejiecun', 'gjcdzb', '金水河镇隔界村'])('%s finds the branch with its ancestors', async (q) => {
   const scope = await province()
   const { items } = await reading((ctx) => search(ctx, scope, { q, limit: 5 }))
   expect(items.map((item) => item.shortName)).toContain('隔界村党支部')
@@ -55,15 +55,15 @@ test.each(['隔界村', '隔界村党支部', 'gejiecun', 'gjcdzb', '金水河�
   )
 })
 
-// Was: nothing, though a keyboard for pinyin offers the wrong character every day; and what began so stood behind all that only contained it.
-test('what sounds so is found, and what begins so comes before what only contains it', async () => {
+// Pinyin keyboards often produce a wrong character with the same sound.
+test('homophones match, and prefix matches rank before substring matches', async () => {
   const county = await scopeOf(demoId('committee', '532530000000'))
   const names = async (q: string) => (await reading((ctx) => search(ctx, county, { q, limit: 5 }))).items.map((item) => item.shortName)
   expect(await names('隔届村党支部')).toEqual(['隔界村党支部'])
   expect((await names('金水河')).slice(0, 2)).toEqual(['金水河镇党委', '金水河村党总支'])
 })
 
-test('what is called exactly so comes first', async () => {
+test('an exact name ranks first', async () => {
   const scope = await province()
   const { items } = await reading((ctx) => search(ctx, scope, { q: '金河镇党委', limit: 5 }))
   expect(items[0]?.shortName).toBe('金河镇党委')

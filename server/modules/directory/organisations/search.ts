@@ -1,7 +1,7 @@
 /**
- * Finding organisations inside a scope, fast at 150,000 of them. What is called exactly as typed comes first, then what begins with that sound, which
- * forgives a wrong character of the right pinyin; the rest in the order of the paths, superiors before those below them, so that a page continues where
- * the last one ended.
+ * Organisation search within a scope, designed for 150,000 rows. Exact matches come first. Then come names that start with the same pinyin,
+ * which tolerates a wrong character with the right sound. Other matches come last. Each group is ordered by path (parents first), which is
+ * also the paging key.
  */
 import type { QueryOf } from '#contract/operation'
 import type { searchOrganisations } from '#contract/directory/organisations'
@@ -16,7 +16,7 @@ type Found = OrganisationRow & { path: string }
 
 const parts = ['exact', 'sound', 'rest'] as const
 
-/** Where the last page ended: among the exact names, those of that sound or the rest, and at which path. */
+/** The end of the previous page: its result group and its last path. */
 interface Cursor {
   part: (typeof parts)[number]
   after: string
@@ -34,10 +34,13 @@ function decode(cursor: string | undefined): Cursor {
   return { part, after }
 }
 
-/** Rows read in the order of paths before the index of characters is asked: a frequent word fills a page from these. */
+/** The number of rows scanned in path order before falling back to the text index. A common word fills a page from these rows. */
 const walked = 3000
 
-/** The part of the scope that is asked about. @throws DomainError NOT_FOUND outside the scope */
+/**
+ * Narrows the scope to the subtree of `under`.
+ * @throws DomainError NOT_FOUND outside the scope
+ */
 async function partOf(ctx: Context, scope: Scope, under: string | undefined): Promise<Scope> {
   if (under === undefined) return scope
   const node = await findNode(ctx, under)
@@ -45,7 +48,7 @@ async function partOf(ctx: Context, scope: Scope, under: string | undefined): Pr
   return new Scope(node.path)
 }
 
-/** @returns one page of living organisations inside the scope, each with its superiors in one line */
+/** @returns one page of active organisations in the scope, each with a breadcrumb of its ancestors */
 export async function search(ctx: Context, within: Scope, query: Query) {
   const scope = await partOf(ctx, within, query.under)
   const typed = query.q.trim().replaceAll(/\s+/g, '')
@@ -84,7 +87,10 @@ export async function search(ctx: Context, within: Scope, query: Query) {
   return { items: items.map(({ path, part: _part, ...row }) => ({ ...row, trail: trail(path).join(' › ') })), next }
 }
 
-/** SQL: does the everyday name begin with the sound of these characters? Undefined for letters, and for one character, which sounds like too many. */
+/**
+ * SQL condition: the short name starts with the pinyin of these characters. Undefined for Latin letters, and for a single character, which
+ * has too many homophones.
+ */
 function beginningWith(typed: string): RawBuilder<unknown> | undefined {
   if (!/^\p{Script=Han}{2,}$/u.test(typed)) return undefined
   const { pinyin } = spell(typed)
@@ -94,12 +100,12 @@ function beginningWith(typed: string): RawBuilder<unknown> | undefined {
 const page = (ctx: Context, where: RawBuilder<unknown>, limit: number) =>
   ctx.query(sql<Found>`select ${rowColumns}, o.path from organisations.organisation o where ${where} order by o.path limit ${limit}`)
 
-/** Few rows are expected: `offset 0` has them gathered by their own indexes first, instead of walking along the paths until there are enough. */
+/** For queries with few matches: `offset 0` makes PostgreSQL use the filter's indexes and then sort, instead of scanning in path order. */
 const gather = (ctx: Context, where: RawBuilder<unknown>, limit: number) =>
   ctx.query(sql<Found>`
     select ${rowColumns}, o.path from (select * from organisations.organisation o where ${where} offset 0) o order by o.path limit ${limit}`)
 
-/** Letters are the beginning of pinyin or initials; anything is looked for anywhere in a name. */
+/** Matches any text as a substring of a name. Latin letters also match a prefix of the pinyin or initials. */
 async function listMatches(ctx: Context, where: RawBuilder<unknown>, typed: string, limit: number): Promise<Found[]> {
   const text = typed.toLowerCase()
   const end = `${text}{`

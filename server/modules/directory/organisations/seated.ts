@@ -1,13 +1,13 @@
-/** Whoever leads an organisation by a document is to work for it on the platform. The module that gives posts stands above and says how. */
+/** Gives committee members their posts when a term is recorded. The higher-level module that grants posts implements the hook. */
 import { isCommittee } from '#contract/roles'
 import { accountsOf, type Context, defineSingleHook, endPosts, type Node, type Services, subjectsAt } from '#platform'
 import { type SeatHeld, seatsOf } from './terms.ts'
 
 /** An election that was held and approved on the platform. */
 export interface Elected {
-  /** Who sat there before. */
+  /** The seats before the election. */
   outgoing: readonly SeatHeld[]
-  /** Members whose number the superior has heard from them. */
+  /** Members whose phone number the superior has verified with them directly. */
   vouched: readonly string[]
 }
 
@@ -17,8 +17,8 @@ type GiveOffice = (ctx: Context, services: Services, organisation: Node, elected
 export const assignPostsHook = defineSingleHook<GiveOffice>('organisations.assignPosts')
 
 /**
- * Whoever has a seat in a committee belongs to one of the branches below. As a guest of the committee they find its meetings, answer, sign in and confirm
- * records; whoever has left the seat is its guest no more.
+ * Gives each committee member a GUEST post at the committee, and ends it for those who have left. They are members of a lower branch, so
+ * they need this post to see the committee's meetings, reply, sign in and confirm records.
  */
 export async function seatGuests(ctx: Context, { identity, forget }: Pick<Services, 'identity' | 'forget'>, node: Node): Promise<void> {
   if (!isCommittee(node)) return

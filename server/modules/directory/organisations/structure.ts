@@ -22,7 +22,7 @@ import {
   emitOrganisationEvent,
 } from './plan.ts'
 
-/** 成立: a new organisation under a superior inside the caller's scope. */
+/** Plans a founding (成立): a new organisation under a parent in the caller's scope. */
 export async function create({ ctx, document }: Case, change: ChangeOf<'CREATE'>): Promise<Plan> {
   const superior = await getOther(ctx, change.parentId)
   const path = pathUnder(superior.path, change.newId)
@@ -92,7 +92,10 @@ export async function create({ ctx, document }: Case, change: ChangeOf<'CREATE'>
   }
 }
 
-/** 流动党员党组织 are approved by a committee of a county or above, whose department writes the document. Source: ORG-FLOAT-ORG. */
+/**
+ * An organisation of floating members (流动党员党组织) needs approval from a county committee or above, whose organisation department
+ * enters the document. Source: ORG-FLOAT-ORG.
+ */
 const approvesFloating = ({ caller }: Context): boolean => caller.post?.role === 'ORG_DEPARTMENT'
 const needsCounty = (): LocalizedText => {
   const { zh, en } = cite('ORG-FLOAT-ORG')
@@ -110,10 +113,10 @@ const beforeSuperior = (day: string, superior: { shortName: string; establishedO
         en: `${superior.shortName} was founded on ${superior.establishedOn}; the change cannot take effect earlier.`,
       }
 
-/** The name on the seal begins with the party's name. */
+/** Returns the official name, as on the stamp, which starts with the party's name. */
 export const fullName = (name: string): string => (/^(中共|中国共产党)/.test(name) ? name : `中共${name}`)
 
-/** 隶属关系调整: the organisation and everything below stand under another superior. */
+/** Plans a move (隶属关系调整): the organisation and its descendants get another parent. */
 export async function move({ ctx, organisation, document }: Case, change: ChangeOf<'MOVE'>): Promise<Plan> {
   const superior = await getOther(ctx, change.newParentId)
   const newPath = pathUnder(superior.path, organisation.id)
@@ -152,7 +155,7 @@ export async function move({ ctx, organisation, document }: Case, change: Change
         zh: '最高一级党组织没有上级，不能改隶。',
         en: 'The highest organisation has no superior and cannot be moved.',
       },
-      // A superior that itself came here later would have had its past rewritten, or be found below its own subordinate.
+      // A date before the new parent's own last move would rewrite its history, or create a cycle in the past.
       tooEarly(document.effectiveOn, standing > latest ? standing : latest),
       beforeSuperior(document.effectiveOn, superior),
     ),
@@ -174,7 +177,7 @@ export async function move({ ctx, organisation, document }: Case, change: Change
   }
 }
 
-/** Nothing may take effect before what is already on record. */
+/** Returns a blocker if the effective day is before the latest recorded change. */
 export const tooEarly = (day: string, latest: string): LocalizedText | undefined =>
   day >= latest
     ? undefined
@@ -191,7 +194,7 @@ export const hasChildren = (organisation: { shortName: string; children: number 
         en: `${organisation.shortName} still has ${organisation.children} organisations directly below; move them first.`,
       }
 
-/** 撤销: ends an organisation that has neither subordinates nor members. */
+/** Plans a dissolution (撤销). The organisation must have no children and no members. */
 export async function dissolve({ ctx, organisation, document }: Case): Promise<Plan> {
   const members = await countMembers(ctx, organisation)
   return {

@@ -1,4 +1,4 @@
-/** 届 and seats: who leads an organisation, and until when. */
+/** Terms of office (届) and committee seats. */
 import type { z } from 'zod'
 import type { Seat, sectors, Term } from '#contract/directory/organisations'
 import { type Context, endPosts, type Node, put, type RawBuilder, relation, sql } from '#platform'
@@ -10,7 +10,7 @@ import { emitOrganisationEvent } from './plan.ts'
 export type SeatHeld = z.output<typeof Seat>
 export type TermHeld = z.output<typeof Term>
 
-/** Years of a term, as the rules say: villages and communities alike, otherwise by kind. */
+/** Returns a term's length in years from the rules: one rule for villages and communities, otherwise by kind. */
 export function termYears(kind: Kind, sector: (typeof sectors)[number], when: RuleContext): number {
   const branches: readonly Kind[] = ['GENERAL_BRANCH', 'BRANCH', 'JOINT_BRANCH', 'FLOATING_ORG']
   const village = sector === 'RURAL' || sector === 'COMMUNITY'
@@ -19,7 +19,10 @@ export function termYears(kind: Kind, sector: (typeof sectors)[number], when: Ru
   )
 }
 
-/** SQL: the term of this organisation in office on a day, the latest that had begun, with all its seats. Its columns are named here since it is read as `jsonb` too. */
+/**
+ * SQL: the organisation's latest term that had begun by a day, with all its seats. The columns have camelCase aliases because the row is
+ * also read as `jsonb`.
+ */
 export const termOn = (organisationId: RawBuilder<unknown>, day: string | RawBuilder<unknown>) => sql<TermHeld>`
   select seq, start_on as "startOn", nominal_end_on as "nominalEndOn", extended_to as "extendedTo", seats
   from organisations.term where organisation_id = ${organisationId} and start_on <= ${day} order by seq desc limit 1`
@@ -36,8 +39,10 @@ export async function findTerm(ctx: Context, organisationId: string, day: string
 const isHeld = (seat: SeatHeld, day: string) => seat.from <= day && (seat.until === null || seat.until >= day)
 
 /**
- * Whoever no longer belongs below an organisation leaves the seat they held there, on that day. Says so of each organisation, since it may have to elect.
- * @param from path of the branch they belonged to · @param to that of the branch they belong to now; null when they are no members any more
+ * Ends departing members' seats in each organisation that they no longer belong under. Emits an event for each, because it may need an
+ * election.
+ * @param from the path of their old branch
+ * @param to the path of their new branch, or null if they are no longer members
  */
 export async function endSeats(ctx: Context, memberIds: readonly string[], from: string, to: string | null, day: string): Promise<void> {
   const left = [...superiorPaths(from), from].filter((path) => to === null || !to.startsWith(path))
@@ -50,13 +55,13 @@ export async function endSeats(ctx: Context, memberIds: readonly string[], from:
     const kept = seats.flatMap((seat) => (leaves(seat) ? endedBy(day, [seat]) : [seat]))
     await ctx.query(sql`
       update organisations.term set seats = ${JSON.stringify(kept)}::jsonb where organisation_id = ${organisation.id} and seq = ${seq}`)
-    // A committee's members are its guests.
+    // Committee members have a GUEST post at the committee.
     await endPosts(ctx, memberIds, { roles: ['GUEST'], nodeId: organisation.id })
     emitOrganisationEvent(ctx, 'seatsEnded', organisation, { effectiveOn: day })
   }
 }
 
-/** Seats held today in these organisations. */
+/** Lists the occupied seats of these organisations on a day, by default today. */
 export async function seatsOf(
   ctx: Context,
   organisationIds: readonly string[],
@@ -69,7 +74,7 @@ export async function seatsOf(
   return rows.flatMap(({ organisationId, seats }) => seats.filter((seat) => isHeld(seat, day)).map((seat) => ({ ...seat, organisationId })))
 }
 
-/** SQL: what somebody is in an organisation today, 书记 for example, as a list of words. */
+/** SQL: an array of a member's current seat titles in an organisation, such as 书记. */
 export const rolesOf = (organisationId: RawBuilder<unknown>, memberId: RawBuilder<unknown>) => sql<string[]>`
   array(select seat ->> 'role' from (${termOn(organisationId, sql`platform.today()`)}) t cross join jsonb_array_elements(t.seats) seat
     where seat ->> 'memberId' = ${memberId}::text
@@ -83,22 +88,22 @@ export async function setSeats(ctx: Context, committees: readonly { organisation
       and t.seq = (select max(seq) from organisations.term latest where latest.organisation_id = t.organisation_id)`)
 }
 
-/** The day before, so that a seat held until then is not held on the day. */
+/** A seat's `until` is inclusive, so a seat that ends as of `day` gets the day before. */
 const before = (day: string) => addDays(day, -1)
 
-/** Whoever is not named any more held the seat until the day before; one that began on that day or later was never held. */
+/** Ends seats on the day before `day`. Drops seats that would have started on or after it. */
 const endedBy = (day: string, seats: readonly SeatHeld[]): SeatHeld[] =>
   seats.flatMap((seat) => (seat.from >= day ? [] : [{ ...seat, until: isHeld(seat, before(day)) ? before(day) : seat.until }]))
 
 /**
- * Puts a term; the same number again replaces it from that day on, and who sat in it before stays known.
- * @param day the document takes effect
+ * Saves a term. An existing term with the same number is replaced from `day`, and its earlier seats stay in the history.
+ * @param day the document's effective day
  */
 export async function putTerm(ctx: Context, organisationId: string, { seats, ...term }: TermHeld, day: string): Promise<void> {
   const known = await ctx.find(
     sql<{ seats: SeatHeld[] }>`select seats from organisations.term where organisation_id = ${organisationId} and seq = ${term.seq}`,
   )
-  // Whoever comes back to a seat they had left sat in it twice.
+  // A member who returns to a seat after leaving it gets a second entry.
   const goOn = (of: SeatHeld) =>
     seats.some(
       ({ memberId, role, from }) =>

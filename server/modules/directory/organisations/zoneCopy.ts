@@ -1,4 +1,7 @@
-/** An organisation as the intranet is given it: what it is today, where it stood before, its terms and its exceptions. Documents stay outside. */
+/**
+ * The copy of an organisation sent to the intranet: its current data, affiliation history, terms and exceptions. Change documents are not
+ * sent.
+ */
 import { z } from 'zod'
 import { spell } from '#modules/directory/areas'
 import { datePrecisions, organisationKinds, Seat, sectors, Unit, unitSituations } from '#contract/directory/organisations'
@@ -54,7 +57,7 @@ export const copiesOf = (ctx: Context, ids: readonly string[]) =>
         'untilDay', until_day) order by rule_id), '[]') from organisations.exception where organisation_id = o.id) as exceptions
     from organisations.organisation o where id = any(${ids}::uuid[]) order by path`)
 
-/** Puts a copy in the place of what was known. Copies may come in any order: one whose superior is not here yet is taken in when that arrives. */
+/** Stores a copy, replacing the previous one. Copies may arrive in any order: a child is linked to its parent when the parent arrives. */
 export async function keepCopy(ctx: Context, id: string, { affiliations, terms, exceptions, ...copy }: Copy): Promise<void> {
   const named = [id, ...affiliations.flatMap(({ parentId }) => parentId ?? [])]
   const known = await ctx.query(sql<{ id: string; path: string }>`
@@ -78,7 +81,7 @@ export async function keepCopy(ctx: Context, id: string, { affiliations, terms, 
         update ${sql.table(table)} set parent_id = ${id} where parent_id is null and split_part(path, '/', -3) = ${segmentOf(id)}`),
     ),
   ])
-  // What the intranet keeps below it follows, as after a document.
+  // Emit a move, so that dependent intranet rows get the new path.
   const oldPath = known.find((one) => one.id === id)?.path ?? copy.path
   if (oldPath !== copy.path) emitOrganisationEvent(ctx, 'moved', { id, ...copy }, { oldPath, newPath: copy.path })
 }

@@ -1,4 +1,4 @@
-/** Persons: one record for each natural person, whether they have an account, belong to something, or were served at a counter. */
+/** Persons: records of natural persons, whether they have an account or were served at a counter. */
 import type { Module } from '#platform'
 import { tables } from './tables.ts'
 

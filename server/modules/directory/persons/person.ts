@@ -1,6 +1,6 @@
 /**
- * Who somebody is. A telephone number proves no identity, since numbers are given out again: an account has a person of its own until an office has seen the
- * identity card and the telephone together, and that can be undone.
+ * Person records. A phone number does not prove identity, because numbers are reassigned. So an account has its own person record, separate
+ * from any record that an office creates from an identity card.
  */
 import { randomUUID } from 'node:crypto'
 import { type Context, type Services, sql } from '#platform'
@@ -11,14 +11,14 @@ type Keys = Pick<Services, 'secrets'>
 export interface Known {
   id: string
   name: string
-  /** Null until it was said. */
+  /** Null until the person has provided it. */
   identityNumber: string | null
 }
 
-/** The person of the caller's account; a record is made when it is needed for the first time. */
+/** Returns the person record of the caller's account, creating it on first use. */
 export async function ownPerson(ctx: Context, { secrets, forget }: Keys & Pick<Services, 'forget'>): Promise<Known> {
   const { id: accountId, name } = ctx.account
-  // Whoever is remembered without one may have got it meanwhile, here or in another process; two at once wait for each other.
+  // The cached account may be stale, so read it again. The row lock stops two concurrent requests from both creating a person.
   const { personId } =
     ctx.account.personId === null
       ? await ctx.get(sql<{ personId: string | null }>`select person_id from platform.account where id = ${accountId} for update`)
@@ -35,13 +35,16 @@ export async function ownPerson(ctx: Context, { secrets, forget }: Keys & Pick<S
   return { id, name, identityNumber: null }
 }
 
-/** What somebody says their identity number is, until an office has seen the card. */
+/** Stores a self-declared identity number. Does nothing once an office has verified the identity card. */
 export const sayIdentity = (ctx: Context, { secrets }: Keys, personId: string, identityNumber: string) =>
   ctx.query(sql`
     update persons.person set identity_sealed = ${secrets.seal(identityNumber)}, identity_hash = ${secrets.lookup('identity', identityNumber)}
     where id = ${personId} and proven_on is null`)
 
-/** Somebody whose identity card an office has before it: their record, or a new one. @returns its id */
+/**
+ * Finds or creates the record of a person whose identity card an office has checked.
+ * @returns the person ID
+ */
 export async function personAtCounter(
   ctx: Context,
   { secrets }: Keys,
@@ -57,7 +60,10 @@ export async function personAtCounter(
   return id
 }
 
-/** The person of an account, with the end of the identity number they have said; undefined where nobody has asked for anything yet. */
+/**
+ * Returns an account's person ID and the last four characters of the declared identity number. Undefined if the account has no person
+ * record yet.
+ */
 export async function personOf(
   ctx: Context,
   { secrets }: Keys,
@@ -68,11 +74,11 @@ export async function personOf(
   return known && { id: known.id, end: known.sealed === null ? null : secrets.open(known.sealed).slice(-4) }
 }
 
-/** A county has a case of theirs from now on. */
+/** Records that a county has a case of this person. */
 export const keptIn = (ctx: Context, personId: string, county: string) =>
   ctx.query(sql`update persons.person set counties = counties || ${county}::text where id = ${personId} and not ${county} = any(counties)`)
 
-/** Counties that have, or had, a case of the caller's. */
+/** Lists the counties that have, or had, a case of the caller. */
 export async function countiesOf(ctx: Context): Promise<string[]> {
   const known = await ctx.find(sql<{ counties: string[] }>`select counties from persons.person where id = ${ctx.account.personId}`)
   return known?.counties ?? []

@@ -1,4 +1,4 @@
-/** What is laid down is held in memory by every process, so that judging asks no database. */
+/** Every process caches the provisions (local rule overrides) in memory, so that evaluating a rule needs no query. */
 import { type Context, type Services, sql, transact } from '#platform'
 import { holdWordings, type LocalWording, setCitingProvince } from '#rules'
 import { getProvince } from './region.ts'
@@ -7,12 +7,12 @@ export interface Stored extends LocalWording {
   id: string
 }
 
-/** SQL: provisions as `#rules` reads them: of two for the same day the later one holds, so it stands first. */
+/** SQL: provisions in the order that `#rules` expects. Of two with the same start day, the newer one applies and comes first. */
 export const laidDown = sql<Stored>`
   select id, rule_id, county as at, from_day as "from", params, source, article from provisions.provision
   order by rule_id, county, from_day, made_at desc, id`
 
-/** Whose provisions are held: what a house reads while it closes is not held for the next one in this process. */
+/** The app that owns the cache. A load that finishes while an app closes must not overwrite the next app's cache in the same process. */
 let holder: Services['pool'] | undefined
 
 async function read({ pool }: Pick<Services, 'pool'>): Promise<void> {
@@ -24,18 +24,23 @@ async function read({ pool }: Pick<Services, 'pool'>): Promise<void> {
 
 let reading = Promise.resolve()
 
-/** Each reading begins after the one before, so that the latest holds, however many write at the same time. */
+/** Reloads run in sequence, so that the newest data wins after concurrent writes. */
 function readAgain(services: Pick<Services, 'log' | 'pool'>): void {
   reading = reading.then(() => read(services)).catch((error: unknown) => services.log.warn({ error }, 'provisions were not read'))
 }
 
-/** This process soon knows of what it writes. */
+/** Reloads this process's cache after the transaction commits. */
 export const holdAgain = (ctx: Context, services: Services): void => ctx.after(() => readAgain(services))
 
-/** They begin tomorrow at the earliest, and the day is turned two minutes after midnight: by then every process has heard of them. */
+/**
+ * A provision starts tomorrow at the earliest, and the daily job runs two minutes after midnight, so every process has reloaded by then.
+ */
 const everyMilliseconds = 60_000
 
-/** Reads them before anything is judged, and now and then again. @returns stops it */
+/**
+ * Loads the provisions at start-up and then every minute.
+ * @returns a function that stops the reloading
+ */
 export async function keepHeld(services: Services): Promise<() => void> {
   holder = services.pool
   await read(services)

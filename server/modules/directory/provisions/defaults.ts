@@ -1,4 +1,4 @@
-/** Default values without a verified source: which of them wait for the operator, and confirming them. */
+/** Counts and confirms default rule values that have no verified source. */
 import { assertTopOrganisation } from '#modules/directory/organisations'
 import { type Context, insert, type Node, sql, validationError } from '#platform'
 import { defaultReason, findRule, fingerprintOf, rule, type Rule, rulesOfProvince } from '#rules'
@@ -9,7 +9,10 @@ interface Confirmation {
   confirmedAt: string
 }
 
-/** Loads the confirmations. @returns looks up the one for a rule's built-in wording */
+/**
+ * Loads the confirmations.
+ * @returns a function that finds the confirmation of a rule's built-in version
+ */
 export async function loadConfirmations(ctx: Context): Promise<(general: Rule) => Confirmation | null> {
   const rows = await ctx.query(sql<Confirmation & { key: string }>`
     select rule_id || ' ' || rule_version as key, by_name, confirmed_at from provisions.confirmation`)

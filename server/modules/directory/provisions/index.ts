@@ -1,4 +1,4 @@
-/** Provisions 地方规定: how the rules read in a province, prefecture or county. `#rules` judges by them; this module keeps them. */
+/** Provisions (地方规定): local rule overrides of a province, prefecture or county. This module stores them, and `#rules` applies them. */
 import type { Module } from '#platform'
 import { keepHeld } from './cache.ts'
 import { routes } from './routes.ts'

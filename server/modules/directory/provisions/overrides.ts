@@ -1,4 +1,4 @@
-/** Laying down how a rule reads in an area, and listing all rules as they read there. */
+/** Creates local rule overrides (provisions), and lists the effective rules of an area. */
 import type { BodyOf, ReturnsOf } from '#contract/operation'
 import * as contract from '#contract/directory/provisions'
 import {
@@ -34,13 +34,12 @@ type Input = BodyOf<typeof contract.putProvision>
 
 const isHere = (node: Pick<Node, 'county'>) => (provision: { at: string }) => holdsArea(provision.at, node.county)
 
-/** A rule as it reads, for whoever looks it up. */
 export const shown = (read: Rule): ReturnsOf<typeof contract.getRule> => {
   const { id, name_zh: name, scope, confidence, params } = read
   return { id, name, citation: citationIn(read).zh, scope, confidence, params, version: fingerprintOf(read) }
 }
 
-/** All rules as they read here today, with what was and will be laid down for them. */
+/** Lists the rules in effect today in the node's county, each with its past and future provisions. */
 export async function listRules(ctx: Context, node: Node): Promise<ReturnsOf<typeof contract.listRules>> {
   const when = { on: dayOf(ctx.now), at: node.county }
   const rows = await ctx.query(sql<Stored & { areaName: string; byName: string; madeAt: string }>`
@@ -61,12 +60,15 @@ export async function listRules(ctx: Context, node: Node): Promise<ReturnsOf<typ
   }
 }
 
-/** What a county carries with it: its own provisions and those above it. */
+/** Lists the provisions that apply in a county: its own and those of the areas above. Phones store them for offline use. */
 export async function listProvisions(ctx: Context, at: string): Promise<ReturnsOf<typeof contract.listProvisions>> {
   return { items: (await ctx.query(laidDown)).filter(isHere({ county: at })) }
 }
 
-/** @throws DomainError KIND_NOT_APPLICABLE, INVALID, ID_TAKEN, AGREEMENT_NEEDED */
+/**
+ * Stores a provision after a second person approves it. Idempotent.
+ * @throws DomainError KIND_NOT_APPLICABLE, INVALID, ID_TAKEN, AGREEMENT_NEEDED
+ */
 export async function putProvision(ctx: Context, services: Services, node: Node, id: string, input: Input): Promise<Stored> {
   if (node.kind !== 'LOCAL_COMMITTEE' && node.parentId !== null) {
     throw domainError(
@@ -96,7 +98,7 @@ export async function putProvision(ctx: Context, services: Services, node: Node,
   return provision
 }
 
-/** What changes, for whoever agrees: each parameter with what it was and will be. */
+/** Describes the change for the approver: each parameter's old and new value. */
 function about(node: Node, { ruleId, from, params, source }: Input): { zh: string; en: string } {
   const now = rule(ruleId, { on: from, at: node.county }).params
   const name = findRule(ruleId)?.name_zh ?? ruleId

@@ -1,4 +1,7 @@
-/** Given a county that lays down how often its branches hold a theme day: two people decide, it begins on its day, and holds there only. */
+/**
+ * A county overrides how often its branches hold a theme day. The override needs two people, starts on its day and applies only in that
+ * county.
+ */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { decideAgreement, listAgreements } from '#contract/portal/agreements'
@@ -36,7 +39,7 @@ const lay = (part: Partial<BodyIn<typeof putProvision>> = {}, provisionId = rand
   },
 })
 
-test('a rule says what it asks and where it comes from', async () => {
+test('a rule is returned with its parameters and citation', async () => {
   expect(await testApp.stranger.call(getRule, { params: { ruleId: 'MEET-GENERAL' } })).toMatchObject({
     id: 'MEET-GENERAL',
     name: '支部党员大会一般每季度1次',
@@ -46,7 +49,7 @@ test('a rule says what it asks and where it comes from', async () => {
   expect((await testApp.stranger.refusal(getRule, { params: { ruleId: 'MEET-NOTHING' } })).status).toBe(404)
 })
 
-test('what is laid down is judged by from its day on, in its county only, and may be given back', async () => {
+test('an approved provision applies from its start day, only in its county', async () => {
   const id = randomUUID()
   const refusal = await county.refusal(putProvision, lay({}, id))
   expect(refusal.code).toBe('AGREEMENT_NEEDED')
@@ -87,7 +90,7 @@ test('what is laid down is judged by from its day on, in its county only, and ma
     ]),
   )
   expect(new Map((await asked('丙村党支部')) as [string, number][]).get(now)).toBe(1)
-  // Was: two theme days were owed by the county's document, and the general one was named as their source.
+  // The duty must cite the county's document, not the general rule.
   const owed = (await duties('甲村党支部')).find(({ ruleId, period }) => ruleId === 'MEET-THEME' && period === now)
   expect(owed?.citation).toBe('甲县组发〔2026〕9号第二条')
   const read = (query: object) => testApp.stranger.call(getRule, { params: { ruleId: 'MEET-THEME' }, query })
@@ -96,8 +99,8 @@ test('what is laid down is judged by from its day on, in its county only, and ma
   expect(await read({ version: (await read({ at: '532530' })).version })).toMatchObject({ params: { min: 2 } })
 })
 
-// Was: each read what was laid down before it was committed itself, and the last to end made this process forget the others for minutes.
-test('what is laid down at the same time holds together', async () => {
+// The cache must reload after the commit. Otherwise the last transaction's snapshot would hide the other provisions.
+test('provisions approved concurrently all take effect', async () => {
   const rules = {
     'ORG-BRANCH-MAX': { countOf: 'ALL', max: 60, strength: 'generally' },
     'DUTY-HELP': { monthsBack: 4 },
@@ -113,7 +116,7 @@ test('what is laid down at the same time holds together', async () => {
   await expect.poll(() => Promise.all(Object.keys(rules).map(read))).toEqual(Object.values(rules))
 })
 
-test('bad input names its field, and a branch lays down nothing', async () => {
+test('invalid input is reported by field, and a township cannot create a provision', async () => {
   const later = addMonths(from, 12)
   expect(await county.refusal(putProvision, lay({ from: later, params: { per: 'MONTH', min: 0, fixedDay: true } }))).toMatchObject({
     fields: [{ path: 'body.params.min' }],

@@ -46,7 +46,7 @@ test('only values without a verified source are defaults', async () => {
   expect(await unconfirmed()).toBe([...all.values()].filter(({ defaultReason }) => defaultReason !== null).length)
 })
 
-test('confirming a default, or setting an own value, takes it off the count', async () => {
+test('confirming or overriding a default reduces the unconfirmed count', async () => {
   const before = await unconfirmed()
   const body = { ruleIds: ['LIFE-TALK', 'ROOM-LOAN'] }
   expect((await top.refusal(confirmDefaults, { params: at('学校党委'), body })).code).toBe('KIND_NOT_APPLICABLE')
@@ -70,7 +70,7 @@ test("Yunnan's talent programme is not offered", async () => {
   expect(codes.filter((code) => code.startsWith('talent'))).toEqual([])
 })
 
-test('passes are certified in the name of the own province', async () => {
+test("passes are certified in the name of the installation's province", async () => {
   const { rawPayload } = await testApp.app.http.inject({ url: getPassTrust.path })
   expect((await openTrust(rawPayload)).roots).toMatchObject([{ name: '重庆市', areaCode: '50' }])
 })

@@ -7,7 +7,10 @@ import { holdAgain } from './cache.ts'
 import { listProvisions, listRules, putProvision, shown } from './overrides.ts'
 import { getRegion } from './region.ts'
 
-/** One rule as it reads on a day in a place, or as it read for a record. @throws DomainError NOT_FOUND */
+/**
+ * Returns a rule as in effect on a day in an area, or the version that a record used.
+ * @throws DomainError NOT_FOUND
+ */
 function view(ruleId: string, { at, on, version }: QueryOf<typeof contract.getRule>, today: string): ReturnsOf<typeof contract.getRule> {
   if (findRule(ruleId) === undefined) throw new DomainError('NOT_FOUND')
   const when = { on: on ?? today, at: at ?? nationalDefault.at }

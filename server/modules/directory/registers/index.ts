@@ -1,4 +1,4 @@
-/** Registers 名册: what exists rather than happens, by the definitions in procedures/registers. */
+/** Registers (名册): lists of things such as stations, rooms and teachers, defined in procedures/registers. */
 import { registerSyncHook } from '#modules/directory/agencies'
 import { type Module, transact } from '#platform'
 import { followOrganisations } from './projections.ts'
@@ -18,7 +18,7 @@ export const registers: Module = {
   handlers: routes,
   projections: [followOrganisations],
   hooks: [registerSyncHook.implement(syncStations)],
-  // An installation that is older than the register of stations gets it at its next start.
+  // Fills the register of stations at start-up for an installation that predates it.
   async whileOpen({ pool }) {
     await transact(pool, fillOnce)
     return () => {}

@@ -1,4 +1,4 @@
-/** What an organisation or an agency has goes where it goes. */
+/** Moves register entries when their organisation moves or merges, or their agency closes. */
 import { followMove } from '#modules/directory/organisations'
 import { type Projection, sql } from '#platform'
 
@@ -9,17 +9,17 @@ export const followOrganisations: Projection = {
     for (const event of events) {
       await followMove(ctx, event, ['registers.entry'])
       if (event.type.endsWith('.moved')) continue
-      // The entry that is the agency itself ends, and stays where it is.
+      // The entry that describes the closed agency itself ends and is not moved.
       await ctx.query(sql`
         update registers.entry e set until_on = g.closed_on - 1 from agencies.agency g where g.id = ${event.nodeId} and e.id = g.id and e.latest`)
       const { into, intoPath } = event.data as { into: string; intoPath: string }
-      // What both have under the same name stays where it was: somebody must look which it is.
+      // An entry stays if the successor has one of the same name. A user must decide whether they are the same thing.
       await ctx.query(sql`
         update registers.entry e set organisation_id = ${into}, path = ${intoPath} where e.organisation_id = ${event.nodeId} and e.id <> ${event.nodeId} and not exists (
           select from registers.entry own join registers.entry o on o.register = own.register and o.name = own.name and o.latest and not o.gone
           where own.id = e.id and own.latest and o.organisation_id = ${into})`)
     }
   },
-  // Places are corrected in place; reading the same events again changes nothing.
+  // Nothing to clear: entries are updated in place, and a replay changes nothing.
   async reset() {},
 }

@@ -13,7 +13,10 @@ const columns = sql`e.id, e.organisation_id, ${placeName(sql`e.organisation_id`)
 export const list = (ctx: Context, node: Node, register: string, query: QueryOf<typeof contract.listEntries>) =>
   listAmong(ctx, new Scope(node.path).covers(sql`e.path`), register, query)
 
-/** What everybody may read. @param of an organisation whose entries alone are wanted */
+/**
+ * Lists the entries of a public register.
+ * @param of limits the list to one organisation
+ */
 export const listOpen = (ctx: Context, register: string, { of, ...query }: QueryOf<typeof contract.listOpenEntries>) =>
   listAmong(ctx, of === undefined ? sql`true` : sql`e.organisation_id = ${of}`, register, query)
 
@@ -26,7 +29,7 @@ async function listAmong(
   register: string,
   { q, ended, cursor, limit }: QueryOf<typeof contract.listEntries>,
 ) {
-  // As the tree has them: each place with what it has, and shifts in the order of their days.
+  // Sort by tree position, then by end day, which puts shifts in date order.
   if (cursor !== undefined && !isId(cursor)) throw invalidCursor()
   const order = (entry: string) =>
     sql`${sql.ref(`${entry}.path`)}, coalesce(${sql.ref(`${entry}.until_on`)}, 'infinity'), ${sql.ref(`${entry}.name`)}, ${sql.ref(`${entry}.id`)}`
@@ -49,7 +52,10 @@ async function listAmong(
   return { ...pageBy(rows, limit, ({ id }) => id), total }
 }
 
-/** @throws DomainError NOT_FOUND */
+/**
+ * Loads an entry with all its versions.
+ * @throws DomainError NOT_FOUND
+ */
 export async function get(ctx: Context, node: Node, register: string, id: string): Promise<Read> {
   const versions = await ctx.query(sql<Entry & { on: string; byName: string }>`
     select ${columns}, e.on_day as "on", e.by_name from registers.entry e
@@ -60,7 +66,7 @@ export async function get(ctx: Context, node: Node, register: string, id: string
   return { ...entry, changes: versions.map(({ answers, until, version, on, byName }) => ({ answers, until, version, on, byName })) }
 }
 
-/** What others may choose in an answer. */
+/** An entry that users can select in a form. */
 export interface Offered {
   entryId: string
   name: string
@@ -68,16 +74,16 @@ export interface Offered {
   organisationName: string
 }
 
-/** An entry that is an agency itself is told by what it belongs to. */
+/** SQL: the owner to display. For an entry that is itself an agency, this is the parent agency. */
 const whose = sql`coalesce((select a.parent_id from agencies.agency a where a.id = e.id), e.organisation_id)`
 const offered = sql`e.id as "entryId", e.name, e.organisation_id, ${placeName(whose)} as "organisationName"`
-/** SQL: the entry `e` holds today. */
+/** SQL condition: entry `e` is the latest version and valid today. */
 export const current = sql`e.latest and not e.gone and (e.until_on is null or e.until_on >= platform.today())`
 export const inUse = (register: string) => sql`e.register = ${register} and ${current}`
 
 const mostOffered = 100
 
-/** What an entry says under one question holds this name. */
+/** A filter: the entry's field `key` must contain `name`. */
 interface Naming {
   key: string
   name: string
@@ -85,7 +91,11 @@ interface Naming {
 const names = (naming: Naming | undefined) =>
   naming === undefined ? sql`true` : sql`position(${naming.name} in coalesce(e.answers ->> ${naming.key}, '')) > 0`
 
-/** @param near a path: what lies on the same branch of the tree stands first, but neighbouring stations before offices far above @param of an organisation whose entries alone are wanted */
+/**
+ * Lists the entries that a form can offer.
+ * @param near a path; entries of that node and its ancestors come first, but neighbouring stations rank before distant higher offices
+ * @param of limits the list to one organisation
+ */
 export const listOffered = (
   ctx: Context,
   register: string,

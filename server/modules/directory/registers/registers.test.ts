@@ -1,4 +1,4 @@
-/** Given a branch, a county and their registers: written down by hand and by sheet, tried first, taken back, and seen by those above. */
+/** Tests the registers of a branch and a county: manual entry, spreadsheet import with dry run and undo, and access by superiors. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import * as contract from '#contract/directory/registers'
@@ -30,7 +30,7 @@ const names = async (who: Person, name: string, query: object = {}) => {
   return items.map(({ answers, organisationName }) => `${organisationName} ${String(answers['name'])}`)
 }
 
-test('an entry is written down, corrected with its history, and ends on a day', async () => {
+test('an entry can be created, updated with history, and given an end day', async () => {
   const params = { ...at('甲村党支部'), entryId: randomUUID() }
   const written = await secretary.call(contract.putEntry, { params, body: { answers: room('活动室') } })
   expect(written).toMatchObject({ organisationName: '甲村党支部', answers: { seats: 40 }, version: 0 })
@@ -54,7 +54,7 @@ test('an entry is written down, corrected with its history, and ends on a day', 
   expect(await names(secretary, '甲村党支部', { ended: 'yes' })).toEqual(['甲村党支部 活动室'])
 })
 
-test('a sheet is tried first, written down, found by pinyin, and taken back but for what was changed since', async () => {
+test('a sheet can be previewed, imported, searched by pinyin and undone, except for entries changed since', async () => {
   const row = (unit: string, name: string, seats: unknown = 20) => ({ unit, answers: { ...room(name), seats } })
   const rows = [
     row('乙村党支部', '会议室'),
@@ -89,7 +89,7 @@ test('a sheet is tried first, written down, found by pinyin, and taken back but 
   expect((await county.refusal(contract.undoEntries, { params: { ...params, batchId: randomUUID() } })).status).toBe(404)
 })
 
-test('whoever scans the code beside an exhibit reads it without saying who they are; rooms are for those who work with them', async () => {
+test('exhibits can be read without signing in, but rooms cannot', async () => {
   const entryId = randomUUID()
   const params = { organisationId: testApp.node('甲县委').id, register: 'exhibits', entryId }
   const answers = { name: '马背上的文件袋', place: '序厅', text: '一趟三天。' }
@@ -103,7 +103,7 @@ test('whoever scans the code beside an exhibit reads it without saying who they 
   expect((await testApp.stranger.refusal(contract.getOpenEntry, read)).status, 'no longer there').toBe(404)
 })
 
-test('a sheet that was corrected and sent again is taken back whole', async () => {
+test('undo removes an entry that the same batch wrote twice', async () => {
   const params = { ...at('甲县委'), batchId: randomUUID() }
   for (const seats of [10, 12]) {
     const rows = [{ unit: '', answers: room('小礼堂', seats) }]
@@ -113,7 +113,7 @@ test('a sheet that was corrected and sent again is taken back whole', async () =
   expect(await names(county, '甲县委', { q: '小礼堂' })).toEqual([])
 })
 
-test('a sheet that was made before an entry was changed does not put the old value back, unless somebody says so', async () => {
+test('a row with a stale version does not overwrite a newer entry, but a row without a version does', async () => {
   const { organisationId } = at('甲县委')
   const entryId = randomUUID()
   const one = { organisationId, register: 'rooms', entryId }
@@ -135,7 +135,7 @@ test('a sheet that was made before an entry was changed does not put the old val
   expect(await send(20), 'a sheet that does not say').toEqual(['changed', 20, undefined])
 })
 
-/** What each row of a sheet would do, read and sent as the console does it. */
+/** Parses and sends a sheet as a dry run, as the console does. Returns the outcome of each row. */
 async function tried(register: string, sheet: Cell[][]): Promise<string[]> {
   const { rows, asks } = answersIn(findRegister(register)?.fields ?? {}, sheet)
   const said: string[] = []
@@ -147,7 +147,7 @@ async function tried(register: string, sheet: Cell[][]): Promise<string[]> {
   return said
 }
 
-test('whatever stands in a cell, it costs its own row at most', async () => {
+test('an invalid cell fails only its own row', async () => {
   const [noDay, noNumber] = [expect.stringMatching(/^用到哪天：/) as string, expect.stringMatching(/^座位：/) as string]
   const rows: [cells: Cell[], verdict: string][] = [
     [[20, '长期'], 'added'],
@@ -173,7 +173,7 @@ test('whatever stands in a cell, it costs its own row at most', async () => {
   expect(told, 'more than one request can carry').toHaveLength(80)
 })
 
-test('a telephone is a number that can be rung', async () => {
+test('a phone field accepts only valid phone numbers', async () => {
   const shift = (phone: Cell, n: number) => [`${n}日夜班`, '李建明', '赵国华', phone]
   const phones = ['打村长', '---', '0873-5221234', '（0873） 5221234', 13_800_000_000, 110]
   const wrong = expect.stringContaining('只写数字和短横') as string
@@ -181,7 +181,7 @@ test('a telephone is a number that can be rung', async () => {
   expect(told).toEqual([wrong, wrong, 'added', 'added', 'added', 'added'])
 })
 
-test('what a station says of itself is an entry, corrected one by one or by sheet, and read by residents', async () => {
+test("a station's details can be edited singly or by sheet, and residents see them", async () => {
   await testApp.inside(async (ctx) => {
     await areas.seed?.(ctx, testApp.app.services)
     await agencies.seed?.(ctx, testApp.app.services)
@@ -215,7 +215,7 @@ test('what a station says of itself is an entry, corrected one by one or by shee
   expect(await read(town)).toMatchObject({ phone: '0873-5229999', hours: '赶集天照常' })
   await head.call(contract.undoEntries, { params: sheet.params })
   expect(await read(town)).toMatchObject(card)
-  // Was: an entry of another register became a station of that name.
+  // An entry of another register must not turn into a station.
   const forged = randomUUID()
   await officer.call(contract.putEntry, {
     params: { organisationId: town, register: 'rooms', entryId: forged },
@@ -229,7 +229,7 @@ test('what a station says of itself is an entry, corrected one by one or by shee
   expect((await head.refusal(contract.putEntry, another)).status).toBe(404)
 })
 
-test('the party committees of province and county read the stations of their area, and change none', async () => {
+test("provincial and county party committees can read their area's stations but not change them", async () => {
   const province = await testApp.signIn('ORG_DEPARTMENT', '省委')
   const total = async (who: Person, name: string, q: string) =>
     (await who.call(contract.listEntries, { params: at(name, 'stations'), query: { q, limit: 1 } })).total
@@ -243,7 +243,7 @@ test('the party committees of province and county read the stations of their are
   expect((await secretary.refusal(contract.listEntries, { params: at('甲村党支部', 'stations') })).status, 'a branch').toBe(404)
 })
 
-test('a register that is not kept here is not there', async () => {
+test('an unknown register returns 404', async () => {
   const officer = await testApp.signIn('RECORDER', '甲村党支部')
   expect((await officer.refusal(contract.listEntries, { params: at('甲村党支部', 'nothing'), query: {} })).status).toBe(404)
   expect((await officer.call(contract.listRegisters)).items.map(({ code }) => code)).toContain('rooms')

@@ -14,7 +14,7 @@ const offered = registers.map(({ keptBy = null, isPlace = false, open = false, o
   open,
 }))
 
-/** @throws DomainError NOT_FOUND for one that there is not, or that is not kept here */
+/** @throws DomainError NOT_FOUND if the register does not exist, or not for this kind of node */
 function registerAt(node: Node, code: string) {
   const register = findRegister(code)
   if (register === undefined || (register.keptBy !== undefined && (register.keptBy === 'agencies') !== isAgency(node)))
@@ -23,8 +23,9 @@ function registerAt(node: Node, code: string) {
 }
 
 /**
- * The same for whoever reads, with the place whose entries they get. The party committee of a province, prefecture or county reads the stations of its area, of
- * which everybody may read each. @throws DomainError NOT_FOUND
+ * Resolves a register for reading, and the node whose entries to read. A provincial, prefecture or county party committee reads the
+ * stations of its area, each of which is public anyway.
+ * @throws DomainError NOT_FOUND
  */
 export async function toRead(ctx: Context, node: Node, code: string) {
   const isArea = node.kind === 'LOCAL_COMMITTEE' && findRegister(code)?.isPlace === true
@@ -32,7 +33,10 @@ export async function toRead(ctx: Context, node: Node, code: string) {
   return { place, register: registerAt(place, code) }
 }
 
-/** The same for whoever writes. What an office says of itself is for its head. @throws DomainError NOT_FOUND, NOT_ALLOWED */
+/**
+ * Resolves a register for writing. Only an agency's head may edit the agency's own details.
+ * @throws DomainError NOT_FOUND, NOT_ALLOWED
+ */
 export function toKeep(ctx: Context, node: Node, code: string) {
   const register = registerAt(node, code)
   if (register.isPlace === true && !holds(ctx.post.role, 'change:agency', ctx.post.node.id === node.id))
@@ -40,7 +44,7 @@ export function toKeep(ctx: Context, node: Node, code: string) {
   return register
 }
 
-/** @throws DomainError NOT_FOUND for one that is not for everybody */
+/** @throws DomainError NOT_FOUND unless the register is public */
 function openAt(code: string): string {
   if (findRegister(code)?.open !== true) throw new DomainError('NOT_FOUND')
   return code

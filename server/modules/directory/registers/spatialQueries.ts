@@ -1,16 +1,16 @@
-/** Entries on the ground: the grid in which a spot lies, and what a map shows of the registers. */
+/** Spatial queries on register entries: the grid that contains a point, and the entries shown on a map. */
 import { prefixOf } from '#modules/directory/areas'
 import { type Context, type Node, type LocalizedText, sql } from '#platform'
 import { isOutline, type Outline, type Spot } from '#procedures'
 import { current, inUse } from './read.ts'
 
-/** In millionths of a degree. PostgreSQL takes products below 0.000001 for nought: in degrees a border would be tens of metres wide. */
+/** In millionths of a degree. PostgreSQL treats products below 0.000001 as zero, so in degrees a border would be tens of metres wide. */
 const asPoint = (spot: Spot): string => `(${spot.map((degrees) => Math.round(degrees * 1e6)).join()})`
 
-/** An answer as the column `outline` holds it. */
+/** Converts a form value to the format of the `outline` column. */
 export const asPolygon = (answer: unknown): string | null => (isOutline(answer) ? `(${answer.map(asPoint).join()})` : null)
 
-/** Why an entry of this register cannot be kept at this place; undefined when it can. */
+/** Returns the reason why this node cannot own an entry of the register, or undefined. */
 export const misplaced = (register: string, { kind }: Node): LocalizedText | undefined =>
   register === 'grids' && kind !== 'STATION'
     ? {
@@ -22,16 +22,16 @@ export const misplaced = (register: string, { kind }: Node): LocalizedText | und
 export interface Grid {
   id: string
   name: string
-  /** Of its station. */
+  /** The area code of the grid's station. */
   areaCode: string
   worker: string
   phone: string
 }
 
 /**
- * The grid 网格 in use in which a spot lies; its border belongs to it. Of several the smallest wins, then the lowest id; where two
- * counties claim it, none: nobody draws what happens elsewhere to themselves.
- * @param within only grids of this area, of any level
+ * Finds the active grid (网格) that contains a point, including its border. If grids overlap, the smallest wins, then the lowest ID. If
+ * grids of two counties contain it, none is returned, so that a county cannot capture another's reports.
+ * @param within limits the search to this area, of any level
  */
 export function findGrid(ctx: Context, spot: Spot, within?: string): Promise<Grid | undefined> {
   const at = sql`${asPoint(spot)}::point`
@@ -47,7 +47,10 @@ export function findGrid(ctx: Context, spot: Spot, within?: string): Promise<Gri
 /** More than the largest county has. */
 const mostDrawn = 5000
 
-/** Entries with an outline or a spot, of organisations and agencies in a village, township or county. Above counties: their own only. */
+/**
+ * Lists the entries with an outline or point that belong to organisations and agencies in a village, township or county. For a higher area,
+ * lists only that level's own entries.
+ */
 export const listDrawn = (ctx: Context, area: string) =>
   ctx.query(sql<{ id: string; name: string; outline: Outline | null; spot: Spot | null }>`
     select e.id, e.name, e.answers -> 'outline' as outline, e.answers -> 'spot' as spot from registers.entry e

@@ -1,11 +1,13 @@
-/** The register of stations holds each agency of the tree, so that their telephones and hours are kept like everything else that exists. */
+/**
+ * The register of stations has an entry for each agency, so that phone numbers and opening hours are edited like any other register data.
+ */
 import { type Context, advisoryLock, sql } from '#platform'
 import { findRegister } from '#procedures/definitions'
 import { write } from './write.ts'
 
 const code = 'stations'
 
-/** Agencies that have no entry yet: at the first start, and after departments were added. */
+/** Adds entries for agencies that have none: at the first start, and after departments are added. */
 export async function fillOnce(ctx: Context): Promise<void> {
   await ctx.query(sql`
     insert into registers.entry (county, id, version, register, organisation_id, path, name, found_by, answers, until_on, by_name)
@@ -31,6 +33,6 @@ export async function syncStations(ctx: Context, agencyIds: readonly string[]): 
   const register = findRegister(code)
   if (register === undefined || stale.length === 0) return
   const entries = stale.map((before) => ({ id: before.id, place: before, answers: before.current, until: before.until, before }))
-  // The caller makes the process forget the old names.
+  // The caller invalidates the cached names.
   await write(ctx, { forget() {} }, register, entries)
 }

@@ -37,7 +37,7 @@ import { dayOf } from '#rules'
 import { asPolygon, misplaced } from './spatialQueries.ts'
 
 type Defined = Register<CompiledCondition>
-/** The platform keeps the names of places in mind. */
+/** The platform caches node names, so renaming an agency must invalidate that cache. */
 type Forgetting = Pick<Services, 'forget'>
 type Row = BodyOf<typeof contract.putEntries>['rows'][number]
 type Verdict = ReturnsOf<typeof contract.putEntries>['verdicts'][number]
@@ -63,10 +63,10 @@ interface New {
 
 const stored = sql`county, id, version, organisation_id, name, answers, until_on as until, gone, batch_id`
 
-/** Everything it says in words, as somebody may look for it. */
+/** Builds an entry's search text from its values and the pinyin of its name. */
 function foundBy({ fields }: Defined, answers: Answers, name: string): string {
   const { pinyin, initials } = spell(name)
-  // Degrees are no words: their digits would match any telephone number.
+  // Skip coordinates: their digits would match searches for phone numbers.
   const said = Object.entries(answers).filter(([key]) => fields[key]?.type !== 'spot' && fields[key]?.type !== 'outline')
   const words = said.flatMap(([key, answer]) =>
     [answer].flat().flatMap((one) => {
@@ -82,7 +82,7 @@ function called(register: Defined, answers: Answers): string {
   return typeof name === 'string' ? name.trim() : ''
 }
 
-/** The next version of each, after those that are there. */
+/** Writes the next version of each entry. */
 export async function write(
   ctx: Context,
   services: Forgetting,
@@ -125,10 +125,10 @@ export async function write(
 
 const longestName = 60
 
-/** Whoever writes in a register waits for whoever is writing there: each then sees the newest version of every entry. */
+/** Serialises writes to a register, so that each writer sees the latest version of every entry. */
 const writingOf = (ctx: Context, { code }: Defined) => advisoryLock(ctx, `register ${code}`)
 
-/** What is wrong with an entry, its name above all: it stands in lists and on signs. */
+/** Validates an entry's fields and the length of its name, which appears in lists and on signs. */
 function faultIn(ctx: Context, register: Defined, answers: Answers): ReturnType<typeof findViolation> {
   const fault = findViolation(register.fields, answers, { today: dayOf(ctx.now) })
   const length = called(register, answers).length
@@ -150,7 +150,10 @@ const nameTaken = (name: string, ended: boolean): LocalizedText =>
         en: `There is a “${name}” here already. Correct that one, or give this one a name of its own.`,
       }
 
-/** One entry. The same again is no change. @throws DomainError INVALID, NOT_FOUND, ID_TAKEN, STALE_VERSION */
+/**
+ * Creates or updates one entry. Idempotent.
+ * @throws DomainError INVALID, NOT_FOUND, ID_TAKEN, STALE_VERSION
+ */
 export async function put(
   ctx: Context,
   services: Forgetting,
@@ -187,8 +190,8 @@ export async function put(
 }
 
 /**
- * Puts one name in place of another in an answer of an entry, such as whose a shift is. A place speaks for itself.
- * @throws DomainError WRONG_STATE where the other stands there no more
+ * Replaces a name in one field of an entry, such as the person on a shift. Does nothing for an agency's own entry.
+ * @throws DomainError WRONG_STATE if the field no longer contains `from`
  */
 export async function replaceName(ctx: Context, id: string, key: string, from: string, to: string): Promise<void> {
   const kept = await ctx.find(sql<{ register: string }>`select register from registers.entry where id = ${id} limit 1`)
@@ -218,7 +221,7 @@ export async function replaceName(ctx: Context, id: string, key: string, from: s
 
 const wrongRow = (zh: string, en: string): Verdict => ({ verdict: 'wrong', why: { zh, en } })
 
-/** What an entry says now and what an older sheet says, where they differ. */
+/** Describes the differences between the current entry and a row from an outdated sheet. */
 function newer({ fields }: Defined, now: Pick<Stored, 'answers' | 'until'>, sheet: Pick<Stored, 'answers' | 'until'>): Verdict {
   const pairs = [
     ...Object.entries(fields).map(([key, field]) => {
@@ -238,7 +241,7 @@ function newer({ fields }: Defined, now: Pick<Stored, 'answers' | 'until'>, shee
   }
 }
 
-/** @param body `asks` holds for all its rows */
+/** Like `putRows`, with the same columns (`asks`) for every row. */
 export async function putAll(
   ctx: Context,
   services: Forgetting,
@@ -267,7 +270,7 @@ export async function putRows(
   { rows, trial }: { rows: readonly RegisterRow[]; trial: boolean },
 ): Promise<(Verdict & { entryId?: string })[]> {
   if (!trial) await writingOf(ctx, register)
-  // A place is known by its own name.
+  // An agency's entry belongs to the agency of the same name.
   const unitOf = ({ unit, answers }: Row) => (register.isPlace === true ? called(register, answers) : unit)
   const units = Map.groupBy(await findPlacesNamed(ctx, node, rows.map(unitOf)), ({ name }) => name)
   const known = new Map(
@@ -307,7 +310,7 @@ export async function putRows(
     if (elsewhere !== undefined) return { verdict: 'wrong', why: elsewhere }
     const before = known.get(`${place.id} ${called(register, said)}`)
     const kept = Object.entries(before?.answers ?? {}).filter(([key]) => !asks.includes(key))
-    // A sheet knows only the name of a member: as long as that stands, it is who it was.
+    // A sheet has only a member's name. If the name is unchanged, keep the link to that member.
     const same = Object.entries(before?.answers ?? {}).filter(([key, was]) => isMember(was) && said[key] === was.name)
     const whole = { ...Object.fromEntries(kept), ...said, ...Object.fromEntries(same) }
     const fault = faultIn(ctx, register, whole)
@@ -327,7 +330,7 @@ export async function putRows(
     seen.add(key)
     if (before === undefined && register.isPlace === true) return wrongRow('没有这个机构。', 'There is no such office.')
     const until = row.until === undefined ? (before?.until ?? null) : row.until
-    // The same sheet sent again says what it did.
+    // A replay of the same batch returns its original outcome.
     if (before !== undefined && isDeepStrictEqual([before.answers, before.until], [answers, until]))
       return { verdict: before.batchId !== batchId ? 'same' : before.version === 0 ? 'added' : 'changed', why: null }
     if (before !== undefined && before.batchId !== batchId && row.version !== undefined && row.version !== before.version)
@@ -336,7 +339,7 @@ export async function putRows(
   }
 }
 
-/** Takes a sheet back: entries are as they were before it. What was changed since stays. */
+/** Undoes a sheet import. Entries changed since the import are kept. */
 export async function undo(
   ctx: Context,
   services: Forgetting,
@@ -349,7 +352,11 @@ export async function undo(
   return { undone: undone.size, kept }
 }
 
-/** As `undo`. @param entryIds the entries to take back; all of the batch by default @returns the ids of those taken back */
+/**
+ * Like `undo`.
+ * @param entryIds the entries to undo; by default the whole batch
+ * @returns the IDs undone and the number kept
+ */
 export async function undoRows(
   ctx: Context,
   services: Forgetting,
@@ -369,7 +376,7 @@ export async function undoRows(
     sql<Stored>`select ${stored} from registers.entry where latest and id = any(${rows.map(({ id }) => id)}::uuid[])`,
   )
   const written = new Map(rows.map((row) => [row.id, row]))
-  // Compared by content, because undoing a later sheet adds a version that says the same.
+  // Compare by content, because undoing a later sheet adds a new version with the same content.
   const back = latest.flatMap((now) => {
     const row = written.get(now.id)
     return row !== undefined && !now.gone && isDeepStrictEqual([now.answers, now.until], [row.answers, row.until]) ? { ...row, ...now } : []
@@ -388,6 +395,6 @@ export async function undoRows(
     })),
   )
   ctx.happened('registers.sheet.takenBack', node, batchId, { person: null, rows: back.length, data: { register: register.code } })
-  // A sheet that was sent in parts, or once more, has written some of them twice.
+  // Count distinct entries: a sheet sent in parts, or resent, may have written an entry twice.
   return { undone: new Set(back.map(({ id }) => id)), kept: written.size - back.length }
 }

@@ -1,4 +1,4 @@
-/** What the steps of an appointment check, and what they write into the file. */
+/** Step hooks of the appointment procedure: the checks at each step, and the updates to the candidate's file. */
 import { accountsNear, addFact, endFact, factsOf, getFile, isNearAny, look } from '#modules/intranet/cadres'
 import { type StepHooks, listedIn, type CaseDetail } from '#modules/core/cases'
 import { holds } from '#contract/roles'
@@ -27,14 +27,14 @@ const together = (sentences: readonly LocalizedText[]): LocalizedText => ({
   en: sentences.map(({ en }) => en).join('; '),
 })
 
-/** The position as it is moved, and whether that is a promotion: on these hang recommendation, notice and probation. */
+/** Returns the proposed position and whether it is a promotion. These decide whether recommendation, public notice and probation apply. */
 function movedIn({ seats, now }: Board, motion: Answers) {
   const { name = '', rung = 0 } = seats.find(({ id }) => id === idIn(motion, 'position')) ?? {}
   const held = now(idIn(motion, 'candidate'), 'OFFICE').map(({ answers }) => rungOf(answers['level']))
   return { seat: `${name} ${rung}`, promotes: rung > Math.max(0, ...held) }
 }
 
-/** @throws DomainError WRONG_STATE */
+/** @throws DomainError WRONG_STATE if the position has changed, or the move has become a promotion, since the motion */
 function refuseChanged(board: Board, motion: Answers): void {
   const { seat, promotes } = movedIn(board, motion)
   if ((motion['seat'] ?? seat) !== seat || (promotes && motion['promotes'] !== true))
@@ -46,8 +46,9 @@ function refuseChanged(board: Board, motion: Answers): void {
 }
 
 /**
- * What is worth knowing about the move. Until the office is taken the position may be full: its holder may be about to leave.
- * @throws DomainError WRONG_STATE with what bars it, INVALID where an exception is needed and none was named
+ * Checks the move against the rules and returns a summary of the findings. The position may be full until the candidate takes office,
+ * because its holder may be about to leave.
+ * @throws DomainError WRONG_STATE with the blocking findings, or INVALID if the motion needs an exception and names none
  */
 function check(board: Board, motion: Answers, moment: 'motion' | 'decision' | 'office'): LocalizedText {
   const { seats, holders, when } = board
@@ -77,7 +78,7 @@ function leftBy({ now }: Board, motion: Answers): Answers {
   return motion['keeps'] === true || titles.length === 0 ? {} : { leaves: titles.join('、') }
 }
 
-/** @throws DomainError INVALID at the day */
+/** @throws DomainError INVALID if the date in this field is before `earlier` */
 function refuseBefore(said: Answers, key: string, earlier: unknown, what: LocalizedText): void {
   if (textOf(said[key]) < textOf(earlier))
     throw validationError(
@@ -88,7 +89,7 @@ function refuseBefore(said: Answers, key: string, earlier: unknown, what: Locali
     )
 }
 
-/** @throws DomainError WRONG_STATE */
+/** @throws DomainError WRONG_STATE if the recommendation has expired by this date */
 function refuseStale({ county, life: { answers } }: CaseDetail, day: unknown): void {
   if (answers['recommendedOn'] === undefined) return
   const { day: last, sentence } = recommendedUntil(textOf(answers['recommendedOn']), county)
@@ -96,7 +97,10 @@ function refuseStale({ county, life: { answers } }: CaseDetail, day: unknown): v
     throw domainError('WRONG_STATE', `${sentence.zh}。已经过期，请重新推荐。`, `${sentence.en}. That has passed: recommend anew.`)
 }
 
-/** Kin who may sit on the committee: they lead an organ of the party, or are of the level of a county's leaders. */
+/**
+ * Names those of the candidate and their relatives who may be on the deciding committee: leaders of a party organ, and cadres at county
+ * leadership level.
+ */
 function mayStandAside({ holders, seats, units, now }: Board, cadreId: string): Answers {
   const own = holders.find(({ id }) => id === cadreId)?.kin ?? []
   const sits = (id: string) =>

@@ -1,4 +1,7 @@
-/** An office's year with its positions: two houses, and discs between them. The days are those of a year whose holidays are known. */
+/**
+ * Tests appointments and travel over a year, with an intranet and an extranet app that exchange packages. Uses fixed dates in a year whose
+ * holidays are known.
+ */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import * as contract from '#contract/intranet/appointments'
 import { getCadre, listFileLooks, putPosition, strikeFact } from '#contract/intranet/cadres'
@@ -74,7 +77,7 @@ async function decided(candidate: Chosen, position: Chosen) {
   return running
 }
 
-test('a couple in one line of command: tried out, refused as a motion, and found when they marry; what is sealed changes nothing', async () => {
+test('spouses in one reporting line are flagged in a simulation, rejected in a motion and detected in office, regardless of sealed facts', async () => {
   const { chief, deputy } = await plantBureau(officer, office, '水务局')
   const [husband, wife] = [await cadre('邓志强', 'TOWNSHIP_CHIEF', chief), await cadre('刘红梅')]
   await writeFact(officer, fileOf(husband), { kind: 'KIN', from: '2010-01-01', answers: { relation: '妻子', name: '刘红梅' } })
@@ -106,7 +109,7 @@ test('a couple in one line of command: tried out, refused as a motion, and found
   })
 })
 
-test('a sanction bars a promotion, and one a day early needs its approval', async () => {
+test('a sanction blocks a promotion, and a promotion one day early needs an exception', async () => {
   const { chief } = await plantBureau(officer, office, '民政局')
   const [early, warned] = [await cadre('朱文斌', 'TOWNSHIP_DEPUTY', undefined, '2024-03-03'), await cadre('吴光荣')]
   await writeFact(officer, fileOf(warned), { kind: 'SANCTION', from: '2025-09-03', answers: { sanction: 'WARNING', by: '县监委' } })
@@ -118,7 +121,7 @@ test('a sanction bars a promotion, and one a day early needs its approval', asyn
   expect(JSON.stringify(await officer.refusal(openCase, motion(early, chief, { exception: '同上' })))).toContain('已经在办理')
 })
 
-test('an officer who is the candidate or kin is not offered the file, and neither finds, reads nor moves the case', async () => {
+test('an officer who is the candidate or a relative cannot select the file, or list, read or advance the case', async () => {
   const { chief } = await plantBureau(officer, office, '林业局')
   const candidate = await cadre('李春华')
   await writeFact(officer, fileOf(candidate), { kind: 'KIN', from: '2010-01-01', answers: { relation: '妻子', name: '和春梅' } })
@@ -140,7 +143,7 @@ test('an officer who is the candidate or kin is not offered the file, and neithe
   expect(JSON.stringify(await officer.call(getCase, { params: running }))).not.toContain('"apart"')
 })
 
-test('whoever comes to the office later does not read the case that is about them', async () => {
+test('a candidate who joins the office later cannot read their own case', async () => {
   const running = await inspected(await cadre('许国庆'), (await plantBureau(officer, office, '气象局')).chief)
   const later = await inner.signIn('PERSONNEL_OFFICER', office, { name: '许国庆' })
   expect((await later.ask(getCase, { params: running })).status).toBe(404)
@@ -148,7 +151,7 @@ test('whoever comes to the office later does not read the case that is about the
   expect([(await listed(officer)).includes(running.caseId), (await listed(later)).includes(running.caseId)]).toEqual([true, false])
 })
 
-test('to read a case is a look at its file, and so is a motion that is refused for what the file says', async () => {
+test('reading a case is logged as file access, and so is a motion rejected because of the file', async () => {
   const { chief } = await plantBureau(officer, office, '档案局')
   const [read, barred] = [await cadre('段宏伟'), await cadre('马春生')]
   const looks = async ({ name }: Chosen) => (await head.call(listFileLooks, { params: params(), query: { q: name } })).items.length
@@ -160,7 +163,7 @@ test('to read a case is a look at its file, and so is a motion that is refused f
   expect([await looks(read), await looks(barred)]).toEqual([before + 1, 1])
 })
 
-test('one officer neither fills a position beyond its places nor raises them', async () => {
+test('an officer needs approval to overfill a position or to raise its number of places', async () => {
   const { unitId, chief } = await plantBureau(officer, office, '医保局')
   await cadre('周建华', 'TOWNSHIP_CHIEF', chief)
   await expect(cadre('吴永强', 'TOWNSHIP_CHIEF', chief)).rejects.toThrow('AGREEMENT_NEEDED')
@@ -169,7 +172,7 @@ test('one officer neither fills a position beyond its places nor raises them', a
   expect(JSON.stringify(refusal)).toMatch(/AGREEMENT_NEEDED.*职数1名.*职数2名/)
 })
 
-test('what was moved is what is carried out: no promotion is passed off as a move, and no position changed meanwhile', async () => {
+test('taking office is rejected if the move became a promotion or the position changed after the motion', async () => {
   const { unitId, chief, deputy } = await plantBureau(officer, office, '交通局')
   const [one, other] = [await cadre('高建军'), await cadre('郑小川')]
   const sham = await writeFact(officer, fileOf(one), {
@@ -189,7 +192,7 @@ test('what was moved is what is carried out: no promotion is passed off as a mov
       .toContain('重新动议')
 })
 
-test('of two who take the last place at once, one has it', async () => {
+test('only one of two concurrent appointments gets the last place', async () => {
   const { deputy } = await plantBureau(officer, office, '商务局')
   const both = [await decided(await cadre('龙正伟'), deputy), await decided(await cadre('杨美芳'), deputy)]
   const steps = await Promise.all(both.map((running) => stepIn(officer, running, 'takeOffice', usual(today).takeOffice)))
@@ -201,7 +204,7 @@ test('of two who take the last place at once, one has it', async () => {
   expect(JSON.stringify(await head.refusal(contract.abolishPosition, abolishing))).toContain('还有1人担任')
 })
 
-test('a position is abolished while somebody is being appointed to it: the case ends and its notice goes', async () => {
+test('abolishing a position ends its pending appointment and withdraws the notice', async () => {
   const { chief } = await plantBureau(officer, office, '粮食局')
   const candidate = await cadre('王保林')
   const running = await decided(candidate, chief)
@@ -215,7 +218,7 @@ test('a position is abolished while somebody is being appointed to it: the case 
   expect(await outside()).toBe('[]')
 })
 
-test('an objection that holds ends the appointment, and its notice goes', async () => {
+test('an upheld objection ends the appointment and withdraws the notice', async () => {
   const running = await decided(await cadre('李正华'), (await plantBureau(officer, office, '供销社')).chief)
   await take(officer, running, 'publish', usual(today).publish)
   await carry(inner, outer)
@@ -226,7 +229,7 @@ test('an objection that holds ends the appointment, and its notice goes', async 
   expect(await outside()).toBe('[]')
 })
 
-test('a document is handed out after approval, is due ten days after the journey, and the journey stands in the file', async () => {
+test('a travel document is released after approval and due ten days after the trip, which is then recorded in the file', async () => {
   const who = await cadre('盘金秀')
   const held = {
     kind: 'CERTIFICATE',
@@ -253,7 +256,7 @@ test('a document is handed out after approval, is due ten days after the journey
   expect(await factsOf(who, 'TRAVEL')).toMatchObject([{ until: '2026-03-06', answers: { to: '越南', reason: '探亲' } }])
 })
 
-test('from the motion to the end of probation, with a late disc and an objection', async () => {
+test('an appointment runs from motion to the end of probation, with a late package and an objection', async () => {
   const { chief, deputy } = await plantBureau(officer, office, '农业局')
   const [candidate, slow, unfit] = [await cadre('普永祥', 'TOWNSHIP_DEPUTY', deputy), await cadre('赵海燕'), await cadre('熊正明')]
   await writeFact(officer, fileOf(candidate), {
@@ -318,7 +321,7 @@ test('from the motion to the end of probation, with a late disc and an objection
   expect((await factsOf(unfit, 'OFFICE')).map(({ until }) => until)).toEqual(['2026-03-18', '2027-03-18'])
 })
 
-test('nobody inspects alone', async () => {
+test('an inspection team needs at least two people', async () => {
   const { chief } = await plantBureau(officer, office, '信访局')
   const running = await begin(officer, motion(await cadre('段云'), chief))
   await take(officer, running, 'recommend', usual(today).recommend)
@@ -326,7 +329,7 @@ test('nobody inspects alone', async () => {
     expect(await refused(officer, running, 'inspect', { ...usual(today).inspect, team })).toContain('body.answers.team')
 })
 
-test('a motion or a step that is sent again shows the case as it is now, so it is a look', async () => {
+test('a replayed motion or step returns the current case and is logged as file access', async () => {
   const asked = motion(await cadre('段永康'), (await plantBureau(officer, office, '地震局')).chief)
   const step = await stepIn(officer, await begin(officer, asked), 'recommend', usual(today).recommend)
   await officer.call(takeStep, step)

@@ -1,4 +1,4 @@
-/** An office's positions and people as the rules want them (rules/intranet/moves.ts). Nothing that is sealed is read here. */
+/** Loads an office's positions and people in the form that rules/intranet/moves.ts needs. Reads no sealed facts. */
 import { type Fact, factsOf, filesOf, isNear, kinAmong, unitsOf } from '#modules/intranet/cadres'
 import { levels } from '#contract/intranet/personnel'
 import { type Context, type Node, sql } from '#platform'
@@ -17,7 +17,7 @@ export const holdsOn =
   ({ from, until }: Pick<Fact, 'from' | 'until'>): boolean =>
     from <= day && (until === null || day <= until)
 
-/** 金平 of 金平苗族瑶族傣族自治县, as a file names it. */
+/** Shortens an area name as files write it: 金平苗族瑶族傣族自治县 becomes 金平. */
 const shortly = (area: string): string => area.replace(/(?<=..)(.{1,3}族.*|镇|乡|街道|县|市|区|州)$/u, '')
 
 const sanctions = { WARNING: '警告', DEMERIT: '记过', GRAVE_DEMERIT: '记大过', DEMOTION: '降级撤职', REMOVAL: '降级撤职' } as const
@@ -84,7 +84,7 @@ export async function boardOf(ctx: Context, office: Node) {
 }
 export type Board = Awaited<ReturnType<typeof boardOf>>
 
-/** Files that are not the caller's to work on: their own, and those of relatives. */
+/** Returns the ids of the files that the caller may not handle: their own and their relatives'. */
 export async function nearOnes(ctx: Context, office: Node): Promise<Set<string>> {
   const near = await ctx.query(sql<{ id: string }>`select id from cadres.file f where node_id = ${office.id} and ${isNear(ctx)}`)
   return new Set(near.map(({ id }) => id))

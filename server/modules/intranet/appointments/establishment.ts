@@ -1,4 +1,4 @@
-/** Who fills which position, what moves would change, and the end of a position. */
+/** The establishment (编制): lists positions with their holders, simulates moves, and abolishes positions. */
 import { exported, look } from '#modules/intranet/cadres'
 import { moveByItself, readCaseDetail } from '#modules/core/cases'
 import type * as contract from '#contract/intranet/appointments'
@@ -19,13 +19,13 @@ import {
 import { findingsOf, kinInLine } from '#rules/appointment'
 import { type Board, boardOf, nearOnes } from './board.ts'
 
-/** Whoever changes who may hold a position, or who does, waits for the others of the office. A case is locked before this, never after. */
+/** Serialises changes to an office's positions and their holders. Lock order: always lock cases before this. */
 export const lockPositions = (ctx: Context, office: Node): Promise<unknown> => advisoryLock(ctx, `positions ${office.id}`)
 
 const holdersOf = ({ holders, now }: Board, positionId: string) =>
   holders.filter(({ id }) => now(id, 'OFFICE').some((fact) => fact.positionId === positionId))
 
-/** Without those of which the caller is one, or a relative. */
+/** Lists the pairs of relatives who must not serve together. Omits pairs that include the caller or the caller's relatives. */
 async function kinToPart(ctx: Context, office: Node, { seats, holders, when }: Board) {
   const near = await nearOnes(ctx, office)
   return kinInLine(
@@ -73,7 +73,7 @@ export async function simulate(
         '本级没有这个职位，请从列表里选。',
         'This office has no such position: choose from the list.',
       )
-    // The findings tell of these parts, so it is a look.
+    // The findings reveal these sections of the file, so log the access.
     await look(ctx, services, node, cadreId, 'APPOINTMENT', { only: ['BASIC', 'CAREER', 'CONDUCT', 'FAMILY'] })
   }
   const found = findingsOf(
@@ -91,13 +91,16 @@ export async function simulate(
   return { findings: found.map(({ holderId, weight, sentence }) => ({ cadreId: holderId, weight, sentence })), changes }
 }
 
-/** Appointments to a position that have not ended. */
+/** Lists the open appointment cases for a position. */
 export const runningFor = (ctx: Context, { county }: Node, positionId: string, lock = false) =>
   ctx.query(sql<{ id: string; county: string; procedure: string; version: number }>`
     select id, county, procedure, version from cases.case
     where county = ${county} and about_id = ${positionId} and procedure = 'cadre-appointment' and closed_on is null order by id ${lock ? sql`for update` : sql``}`)
 
-/** Positions below it report to the one above. Twice is once. @throws DomainError WRONG_STATE while somebody holds it */
+/**
+ * Abolishes a position and ends its open appointments. Its subordinate positions then report to its superior. Idempotent.
+ * @throws DomainError WRONG_STATE while the position is occupied
+ */
 export async function abolish(ctx: Context, services: Services, office: Node, id: string): Promise<void> {
   await runningFor(ctx, office, id, true)
   await lockPositions(ctx, office)
@@ -128,7 +131,7 @@ export async function abolish(ctx: Context, services: Services, office: Node, id
     )
 }
 
-/** Who they are is said on the page, where the look is recorded. */
+/** A task for relatives who must not serve together. Their names appear only on the page, where access is logged. */
 export const kinTasks: TasksOf = async (ctx) => {
   const { post } = ctx.caller
   if (post === null || !holds(post.role, 'keep:personnel', true)) return []

@@ -1,4 +1,4 @@
-/** 干部任免审批表 of an appointment: the file, with what the motion proposes and what was decided. */
+/** Builds the approval form (干部任免审批表) of an appointment from the file, the motion and the decision. */
 import { approvalForm } from '#modules/intranet/cadres'
 import { readAt } from '#modules/core/cases'
 import type * as contract from '#contract/intranet/appointments'

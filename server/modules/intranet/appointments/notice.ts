@@ -1,4 +1,4 @@
-/** 任前公示: the one text of an appointment that leaves the intranet, and how long it has stood outside. */
+/** The pre-appointment notice (任前公示) and its publication period. It is the only text of an appointment that leaves the intranet. */
 import { randomUUID } from 'node:crypto'
 import { look } from '#modules/intranet/cadres'
 import { moveByItself, readCaseDetail, type CaseDetail } from '#modules/core/cases'
@@ -12,7 +12,10 @@ import { noticeDays, noticeUntil } from '#rules/appointment'
 import { holdsOn, textOf } from './board.ts'
 import { idIn } from './people.ts'
 
-/** It names no days: they are counted from its arrival outside. @throws DomainError INVALID where the contact is somebody's own number */
+/**
+ * Builds and releases the notice. Its text gives no dates, because the period starts when it reaches the extranet.
+ * @throws DomainError INVALID if the contact is a personal number
+ */
 export async function publish(
   ctx: Context,
   office: Node,
@@ -50,7 +53,7 @@ export async function publish(
   return { notice: text }
 }
 
-/** The last day of the notice and how it is counted; nothing until the extranet has said since when it stands. */
+/** Returns the notice's last day with an explanation. Empty until the extranet reports the publication date. */
 export async function daysOutside(ctx: Context, { id, county }: CaseDetail): Promise<Answers> {
   const shown = await shownSince(ctx, id)
   if (shown === undefined) return {}
@@ -58,7 +61,7 @@ export async function daysOutside(ctx: Context, { id, county }: CaseDetail): Pro
   return { publicUntil: day > shown.untilOn ? day : shown.untilOn, stood: sentence }
 }
 
-/** The extranet has told the days of a notice: its appointment now waits for the last of them. */
+/** Runs when the extranet reports a notice's dates. The appointment then waits until the last day. */
 export async function countNotice(ctx: Context, services: Services, id: string): Promise<void> {
   const which = sql`k.id = ${id} and k.procedure = 'cadre-appointment'`
   if ((await ctx.find(sql`select from cases.case k where ${which}`)) === undefined) return

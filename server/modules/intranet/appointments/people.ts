@@ -1,4 +1,4 @@
-/** Whom and what a case of the office may be about. */
+/** Choice providers for the positions and people that a personnel office's case can refer to. */
 import { findPlaces } from '#modules/directory/agencies'
 import { factsOf, filesOf } from '#modules/intranet/cadres'
 import type { Finder, CaseDetail } from '#modules/core/cases'
@@ -18,7 +18,7 @@ export async function officeOf(ctx: Context, { organisationId }: Pick<CaseDetail
 
 const mostFound = 50
 
-/** Choices for those who keep the files of an office, and for nobody else. */
+/** Builds a choice provider that returns results only to the office's own personnel staff. */
 export const ofOffice =
   (all: (ctx: Context, office: Node) => Promise<{ id: string; name: string; beside: string }[]>): Finder =>
   async (ctx, { from, q = '', id }) => {
@@ -34,7 +34,7 @@ export const positions = ofOffice(async (ctx, office) =>
   (await seatsOf(ctx, office)).seats.flatMap(({ id, name, abolished }) => (abolished ? [] : [{ id, name, beside: '' }])),
 )
 
-/** Namesakes are told apart by their office. */
+/** Lists the files that the caller may select. The current job title distinguishes people with the same name. */
 export const files = ofOffice(async (ctx, office) => {
   const near = await nearOnes(ctx, office)
   const held = (await factsOf(ctx, office, ['OFFICE'])).filter(holdsOn(dayOf(ctx.now)))

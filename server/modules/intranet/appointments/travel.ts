@@ -1,4 +1,4 @@
-/** Travel documents that the office holds, and what a journey checks and writes. */
+/** Travel documents in the office's custody, and the step hooks for private travel abroad. */
 import { accountsNear, addFact, exported, factsOf, filesOf, getFile, isNearAny, look } from '#modules/intranet/cadres'
 import type { StepHooks } from '#modules/core/cases'
 import type * as contract from '#contract/intranet/appointments'
@@ -9,7 +9,7 @@ import { factForms } from '#procedures/intranet'
 import { nearOnes, textOf } from './board.ts'
 import { idIn, officeOf, ofOffice } from './people.ts'
 
-/** By name; without those of the caller and their relatives. */
+/** Lists the documents by holder's name, except those of the caller and their relatives. */
 async function documentsOf(ctx: Context, office: Node) {
   const near = await nearOnes(ctx, office)
   const held = Map.groupBy(await factsOf(ctx, office, ['CERTIFICATE']), ({ cadreId }) => cadreId)
@@ -36,7 +36,7 @@ export async function listDocuments(ctx: Context, office: Node): Promise<Returns
   }
 }
 
-/** Undefined once it was struck out of the file. */
+/** Finds the selected document. Undefined if it was deleted from the file. */
 const findDocument = async (ctx: Context, office: Node, answers: Answers) =>
   (await factsOf(ctx, office, ['CERTIFICATE'])).find(({ id }) => id === idIn(answers, 'certificate'))
 

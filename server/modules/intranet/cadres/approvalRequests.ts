@@ -1,4 +1,4 @@
-/** What waits for a head tells what a file says: to read it is a look, and its outcome leads to the file. */
+/** Approval requests reveal the contents of a file, so reading one is logged as file access. The outcome links to the file. */
 import * as contract from '#contract/intranet/cadres'
 import { importLrmx, openFromRoster } from '#contract/intranet/dossier'
 import { type FactKind, partOf } from '#contract/intranet/personnel'
@@ -28,7 +28,7 @@ const ofFile: WatchedWish = {
   hrefOf: (_wish, { params }) => `${page}&cadre=${params?.['cadreId']}`,
 }
 
-/** The id of the wish will do for the new file. */
+/** Links to the import page, using the approval request's id as the new file's id. */
 const toForm = ({ id }: { id: string }) => `${page}&lrmx=${id}`
 
 /** The operations whose approval requests reveal the content of a personnel file. */
@@ -39,7 +39,7 @@ export const approvalHooks: readonly HookImplementation[] = [
   auditedApprovalsHook.implement(importLrmx.id, { read: () => Promise.resolve(true), hrefOf: toForm }),
 ]
 
-/** A form is not kept while it waits, so whoever asked brings it again. */
+/** Tasks for approved imports. The form is not stored while approval is pending, so the requester must upload it again. */
 export const toImport: TasksOf = async (ctx) => {
   const { post } = ctx.caller
   if (post === null) return []

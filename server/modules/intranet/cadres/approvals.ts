@@ -1,4 +1,4 @@
-/** What an officer does not do alone: a head agrees to it on 今天, and it is then done in the officer's name. */
+/** Two-person approval for file changes. A head approves on 今天, and the change is then made in the officer's name. */
 import { holds } from '#contract/roles'
 import { type Context, requireApproval, type Node, type Services, sql } from '#platform'
 import { accountsNear } from './file.ts'
@@ -6,7 +6,8 @@ import { accountsNear } from './file.ts'
 type Wish = Pick<Parameters<typeof requireApproval>[2], 'operation' | 'about' | 'asked' | 'matter' | 'fetched'>
 
 /**
- * Goes on once a head of the office has agreed who is not near to these files. One above is asked only where the office has no such head.
+ * Requires approval from a head of the office who is not the subject of these files or a relative. Asks a head above only if the office has
+ * no such head.
  * @throws DomainError PROOF_NEEDED, AGREEMENT_NEEDED
  */
 export async function askHead(ctx: Context, services: Services, office: Node, cadreIds: readonly string[], wish: Wish): Promise<void> {
@@ -22,11 +23,14 @@ export async function askHead(ctx: Context, services: Services, office: Node, ca
   })
 }
 
-/** The same, but a head does it alone. */
+/** Like `askHead`, but a head needs no approval. */
 export const needsHead: typeof askHead = (ctx, ...rest) =>
   holds(ctx.post.role, 'decide:personnel', true) ? Promise.resolve() : askHead(ctx, ...rest)
 
-/** @returns whether somebody so called is a head of this office, who is then kept from their file and from those of their kin */
+/**
+ * Returns a function that checks, by name or member id, whether a person is a head of this office. A head is excluded from their own and
+ * their relatives' files.
+ */
 export async function knowHeads(ctx: Context, office: Node): Promise<(who: { name: unknown; memberId?: string | null }) => boolean> {
   const heads = await ctx.query(sql<{ name: string; subjectId: string | null }>`
     select a.name, a.subject_id from platform.post p join platform.account a on a.id = p.account_id

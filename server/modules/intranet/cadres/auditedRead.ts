@@ -1,4 +1,7 @@
-/** Whatever of a file is shown or taken away: cut to its purpose, on record for the head of the office, and marked with who saw it. */
+/**
+ * Every view or export of a file goes through here. It is filtered by purpose, logged for the head of the office, and watermarked with the
+ * reader's name.
+ */
 import { randomInt, randomUUID } from 'node:crypto'
 import type { z } from 'zod'
 import type * as contract from '#contract/intranet/cadres'
@@ -7,11 +10,14 @@ import { factKinds, opens, type Part, partOf, parts, type Purpose, purposes } fr
 import { afterCursor, type Context, insert, keyOfMoment, type Node, pageOf, type Services, sql } from '#platform'
 import { at, type Fact, factColumns, getFile, isOwn } from './file.ts'
 
-/** Without those that are mistaken for each other. */
+/** Omits characters that are easily confused. */
 const letters = '23456789ABCDEFGHJKMNPQRSTUVWXYZ'
 const clock = new Intl.DateTimeFormat('sv-SE', { timeZone: 'Asia/Shanghai', dateStyle: 'short', timeStyle: 'short' })
 
-/** @returns the watermark */
+/**
+ * Writes the access log entry and the audit row.
+ * @returns the watermark
+ */
 async function record(
   ctx: Context,
   office: Node,
@@ -28,23 +34,23 @@ async function record(
     const operation = paper === null ? 'cadres.getCadre' : 'cadres.paper.exported'
     within.audit({ operation, county: office.county, subjectId: seen.cadreId, rows: 1 }, by)
   }
-  // A refusal may tell what the file says, though no paper is taken away.
+  // An error message can reveal file contents, so log a read (not an export) even if the request fails.
   ctx.writeDespiteRollback((again) => write(again, null))
   await write(ctx, seen.paper)
   return `${name} ${clock.format(ctx.now)} ${mark}`
 }
 
-/** The opening by which the sealed part of this file is open to the caller now. */
+/** Finds the caller's active permit (`cadres.opening`) for the sealed section of this file. */
 export const findOpening = (ctx: Context, { county }: Node, cadreId: string) =>
   ctx.find(sql<{ id: string; until: string }>`
     select id, until from cadres.opening where county = ${county} and cadre_id = ${cadreId} and account_id = ${ctx.account.id} and until > ${ctx.now}
     order by until desc limit 1`)
 
 /**
- * Reads a file for a purpose, and records it.
- * @param more.only those of the purpose's parts that are needed; default: all, and the sealed one while it is open to the caller
- * @param more.paper what is made of it and taken away, as the list of exports calls it
- * @param more.id of the record, where it must be found again
+ * Reads the sections of a file that the purpose allows, and logs the access.
+ * @param more.only the sections needed; by default all allowed ones, plus the sealed one while the caller has a permit
+ * @param more.paper the title of the exported document, as shown in the export log
+ * @param more.id the id of the log entry, if it must be found again
  * @throws DomainError NOT_FOUND, OWN_FILE
  */
 export async function look(
@@ -80,13 +86,13 @@ export async function look(
 }
 
 /**
- * Records that a list of many was read, or with `paper` taken away.
- * @returns the watermark, which stands across it
+ * Logs that a list covering many files was read or, if `paper` is set, exported.
+ * @returns the watermark to display across the list
  */
 export const exported = (ctx: Context, office: Node, purpose: Purpose, shown: readonly Part[], paper: string | null): Promise<string> =>
   record(ctx, office, { cadreId: null, purpose, parts: shown, paper })
 
-/** Newest first. Who looked at the head's own file is for another head. */
+/** Lists the access log, newest first. Access to the caller's own file is left for another head to review. */
 export async function listLooks(
   ctx: Context,
   office: Node,

@@ -3,9 +3,9 @@ import { domainError, type Context, type Node, type Services } from '#platform'
 import { look } from './auditedRead.ts'
 
 /**
- * A look for what makes sense only whole, such as a form: refused where the purpose leaves one of its parts closed.
- * @param more.needs default: `only`
- * @throws DomainError NOT_FOR_PURPOSE, and as `look`
+ * Audited read that needs several sections of a file, such as for a form. Fails if the stated purpose excludes any of them.
+ * @param more.needs the required sections; defaults to `only`
+ * @throws DomainError NOT_FOR_PURPOSE, and the errors of `look`
  */
 export function lookAtAll(
   ctx: Context,

@@ -1,4 +1,4 @@
-/** Finding files, their archive, the three ages and the form, through HTTP. */
+/** Tests file search, the archive, the three ages (三龄) and the approval form, through HTTP. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { decideAgreement, listAgreements } from '#contract/portal/agreements'
@@ -39,7 +39,7 @@ async function fileOf(name: string) {
   return file
 }
 
-test('files are found by name, pinyin, initials, office and level, page by page; a relative of the reader is not among them', async () => {
+test("files are searchable by name, pinyin, initials, office and level, with paging, excluding the reader's relatives", async () => {
   const [, chief, near] = [await fileOf('安一'), await fileOf('安二'), await fileOf('安三')]
   await writeFact(officer, chief, { kind: 'OFFICE', from, answers: { title: '甲县财政局局长', level: 'TOWNSHIP_CHIEF' } })
   await writeFact(officer, chief, { kind: 'OFFICE', from, until: '2021-01-01', answers: { title: '甲镇镇长', level: 'COUNTY_DEPUTY' } })
@@ -52,7 +52,7 @@ test('files are found by name, pinyin, initials, office and level, page by page;
   expect(await list({ q: '安', limit: 1, cursor: first.next ?? '' })).toMatchObject({ items: [{ name: '安一' }], next: null })
 })
 
-test('a file is opened from the roster once, with what the roster knows, and only of a member below the office', async () => {
+test('a file is created from roster data only once, and only for a member below the office', async () => {
   const [own, foreign] = [randomUUID(), randomUUID()]
   const enter = (branch: string, id: string) =>
     testApp.inside((ctx) => keepRoster(ctx, testApp.app.services.secrets, testApp.node(branch), [rosterMember(id, '和秀珍')]))
@@ -69,7 +69,7 @@ test('a file is opened from the roster once, with what the roster knows, and onl
   expect((await officer.refusal(dossier.openFromRoster, { params, body: { memberId: foreign } })).code).toBe('NOT_FOUND')
 })
 
-test('what the archive lacks follows from the facts, and goes when the paper is entered', async () => {
+test('missing documents are derived from the facts, and leave the list once entered', async () => {
   const file = await fileOf('白明')
   const answers = { way: 'FULL_TIME', education: '大学', school: '云南大学法学专业' }
   const { factId } = await writeFact(officer, file, { kind: 'EDUCATION', from: '1995-09-01', until: '1999-07-01', answers })
@@ -98,7 +98,7 @@ test('the form names the unit of a civil servant who holds a grade and no office
   expect(items).toMatchObject([{ holds: ['甲县水务局一级科员'] }])
 })
 
-test('a birthday that differs between two papers: the earliest is proposed, and only the head decides, with a reason', async () => {
+test("when two documents differ on the date of birth, the earliest document's is proposed and only a head can rule", async () => {
   const file = await fileOf('曹伟')
   const age = async () => (await archiveOf(officer, file)).ages[0]
   const waiting = async () => JSON.stringify(await head.call(listMyTasks)).includes(file.cadreId)
@@ -123,12 +123,12 @@ test('a birthday that differs between two papers: the earliest is proposed, and 
   expect(await age()).toMatchObject({ state: 'DECIDED', ruling: { byName: '罗文英', reason: '以最早材料为准' } })
   expect((await officer.call(getCadre, { params: file, query })).facts).toMatchObject([{ version: 2, answers: { bornOn: '1975-03-12' } }])
   expect(await waiting()).toBe(false)
-  // Whoever writes another day over it has the head asked again.
+  // Overwriting the ruled date creates a new task for the head.
   await writeFact(head, file, { kind: 'PARTICULARS', from: '2021-01-01', answers: { bornOn: '1977-03-12', ethnicity: '01' } })
   expect(await waiting()).toBe(true)
 })
 
-test('an archive of 3,000 scanned pages is read a page at a time, each on record, and says where to go on scanning', async () => {
+test('an archive of 3,000 scans is read one logged page at a time, and reports the first unscanned page', async () => {
   const file = await fileOf('丁宁')
   const params = await enterPaper(officer, file, { pages: 3002 })
   const body = await portrait()
@@ -156,7 +156,7 @@ test('an archive of 3,000 scanned pages is read a page at a time, each on record
   expect(refusals.map(({ code }) => code)).toEqual(['NOT_SCANNED', 'NOT_FOUND', 'NOT_FOUND', 'INVALID', 'FILE_TYPE_REFUSED', 'INVALID'])
 })
 
-test('a form comes in after a preview, once, and goes out saying the same; each export is on record with its watermark', async () => {
+test('a form is previewed, imported once and exported with the same content, and each export is logged with its watermark', async () => {
   const params = { ...office, cadreId: randomUUID() }
   const form = { ...usualForm, rewards: '2021年6月，经红河州委批准，获优秀共产党员。多次受到表扬。', photo: await portrait() }
   const body = formAsLrmx(form, '')
@@ -192,7 +192,7 @@ const anew = () => ({ ...office, cadreId: randomUUID() })
 const codeOf = async (asked: ReturnType<Person['ask']>) => ((await asked).body as { code?: string }).code ?? 'done'
 const importing = (form: Partial<typeof usualForm>) => ({ params: anew(), body: formAsLrmx({ ...usualForm, ...form }, '') })
 
-test('nobody gets a second, clean file: by hand, by renaming, from the roster or from a form; a namesake takes a head', async () => {
+test("a duplicate file cannot be created by hand, rename, roster or import, and a namesake needs a head's approval", async () => {
   await fileOf('吴刚')
   const [same, other] = [randomUUID(), randomUUID()]
   const members = [{ ...rosterMember(same, '吴刚'), bornOn: '1977-03-12' }, rosterMember(other, '吴刚')]
@@ -223,7 +223,7 @@ test('nobody gets a second, clean file: by hand, by renaming, from the roster or
   expect(await codeOf(head.ask(putCadre, naming('罗小川')))).toBe('OWN_FILE')
 })
 
-test('no new file is kept from a head by one hand: not by the kin on a form, its name, or its link to the roster', async () => {
+test('a new file needs approval if its relatives, name or roster link would exclude a head', async () => {
   const kinOf = (name: string) => [{ relation: '表姐', name, bornIn: '', politics: '', work: '' }]
   await fileOf('郑斌')
   const cousin = importing({ name: '钱进', kin: kinOf('罗文英') })

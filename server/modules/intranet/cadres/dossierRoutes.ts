@@ -14,7 +14,7 @@ import { asPortrait, findPortrait, keepPortrait } from './form/portrait.ts'
 import { lookAtAll } from './auditedReadAll.ts'
 
 const archive = ['ARCHIVE'] as const
-/** A picture takes a core while it is drawn anew. */
+/** Re-encoding an image occupies a CPU core, so concurrency is limited. */
 const pictures = { atOnce: 2, mostWaiting: 40 }
 
 export const dossierRoutes = (services: Services): RouteHandler[] => [

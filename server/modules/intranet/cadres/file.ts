@@ -1,4 +1,4 @@
-/** Files and their facts, as other modules compute with them. Nothing here records a look: what is shown to somebody goes through auditedRead.ts. */
+/** Data access for files and facts, for calculations. Nothing here logs reads, so data shown to a user must go through auditedRead.ts. */
 import { randomUUID } from 'node:crypto'
 import type { z } from 'zod'
 import { spell } from '#modules/directory/areas'
@@ -12,24 +12,30 @@ import type { Answers } from '#procedures'
 export type Cadre = z.output<typeof contract.Cadre>
 export type Fact = z.output<typeof contract.CadreFact>
 
-/** The columns by which a row belongs to an office. */
+/** Returns the columns that assign a row to an office. */
 export const at = ({ county, id, path }: Node) => ({ county, nodeId: id, path })
 
-/** SQL: is the file `f` the caller's own, or that of somebody who names them as kin? A namesake leaves it to a colleague too. Source: 干部人事档案工作条例 11, 31. */
+/**
+ * SQL: true if file `f` is the caller's own or a relative's. Names are matched too, so a namesake is also excluded. Source:
+ * 干部人事档案工作条例 11, 31.
+ */
 export function isNear(ctx: Context): RawBuilder<boolean> {
   const { name = null, subjectId = null } = ctx.caller.account ?? {}
   return isNearTo(sql`${name}`, sql`${subjectId}`)
 }
 
-/** SQL: is the file `f` the caller's own? Only then is a head kept from who looked: kin can be written into any file by whoever wants to go unseen. */
+/**
+ * SQL: true if file `f` is the caller's own. The access log hides only this file from a head. If it hid relatives' files too, an officer
+ * could avoid review by adding the head as a relative.
+ */
 export const isOwn = ({ account }: Context): RawBuilder<boolean> =>
   sql<boolean>`coalesce(f.name = ${account.name} or f.member_id = ${account.subjectId}::uuid, false)`
 
-/** Is one of these files the caller's own, or a relative's? */
+/** Checks whether any of these files is the caller's own or a relative's. */
 export const isNearAny = async (ctx: Context, county: string, cadreIds: readonly string[]): Promise<boolean> =>
   (await ctx.query(sql`select from cadres.file f where county = ${county} and id = any(${cadreIds}::uuid[]) and ${isNear(ctx)}`)).length > 0
 
-/** Those who work on files and must leave one of these to a colleague: for `apart` of a case. */
+/** Lists the personnel accounts that must not handle one of these files, for a case's exclusion list (`apart`). */
 export async function accountsNear(ctx: Context, office: Node, cadreIds: readonly string[]): Promise<string[]> {
   const rows = await ctx.query(sql<{ id: string }>`
     select distinct a.id from platform.post p join platform.account a on a.id = p.account_id, cadres.file f
@@ -54,7 +60,11 @@ export const ownFile = () =>
     'Nobody reads or keeps their own file or a relative’s: leave it to a colleague.',
   )
 
-/** A file of this office that the caller may work on. @param lock until the transaction ends @throws DomainError NOT_FOUND, OWN_FILE */
+/**
+ * Returns a file of this office that the caller may handle.
+ * @param lock locks the file until the transaction ends
+ * @throws DomainError NOT_FOUND, OWN_FILE
+ */
 export async function getFile(ctx: Context, office: Node, id: string, lock = false): Promise<Cadre> {
   const { near, ...file } = await ctx.get(sql<Cadre & { near: boolean }>`
     select id, name, sex, member_id, version, ${isNear(ctx)} as near from cadres.file f
@@ -66,11 +76,14 @@ export async function getFile(ctx: Context, office: Node, id: string, lock = fal
 export const isOpened = async (ctx: Context, county: string, id: string): Promise<boolean> =>
   (await ctx.find(sql`select from cadres.file where county = ${county} and id = ${id}`)) !== undefined
 
-/** All files of an office, by name. */
+/** Lists all files of an office, sorted by name. */
 export const filesOf = (ctx: Context, office: Node): Promise<Cadre[]> =>
   ctx.query(sql<Cadre>`select id, name, sex, member_id, version from cadres.file where node_id = ${office.id} order by spelt, id`)
 
-/** Opens a file or corrects it. @throws DomainError OWN_FILE, HAS_FILE, ID_TAKEN, STALE_VERSION */
+/**
+ * Creates or updates a file.
+ * @throws DomainError OWN_FILE, HAS_FILE, ID_TAKEN, STALE_VERSION
+ */
 export async function putFile(
   ctx: Context,
   office: Node,
@@ -102,8 +115,8 @@ export async function putFile(
 export const factColumns = sql`id, cadre_id, kind, from_day as "from", until_day as until, answers, unit_id, position_id, kin_id, by_name, version`
 
 /**
- * Facts of these kinds, oldest first; the answers of sealed ones are empty.
- * @param cadreIds default: all files of the office
+ * Lists the facts of these kinds, oldest first. Sealed facts have empty answers.
+ * @param cadreIds defaults to all files of the office
  */
 export const factsOf = (ctx: Context, office: Node, kinds: readonly FactKind[], cadreIds?: readonly string[]): Promise<Fact[]> =>
   ctx.query(sql<Fact>`
@@ -115,16 +128,16 @@ export interface NewFact extends Partial<Pick<Fact, 'id' | 'until' | 'unitId' | 
   kind: FactKind
   from: string
   answers: Answers
-  /** Default: a procedure wrote it, so only a head corrects it. */
+  /** True (the default) if a procedure wrote the fact. Correcting it then needs a head. */
   decided?: boolean
 }
 
 export const writer = (ctx: Context): string => ctx.caller.account?.name ?? '系统'
 
-/** Writes down what was decided elsewhere, one or many; the caller has checked it. Nothing sealed comes this way. */
+/** Inserts one or more facts that the calling code has already validated. Sealed facts are not accepted. */
 export async function addFact(ctx: Context, office: Node, facts: NewFact | readonly NewFact[]): Promise<void> {
   const all = [facts].flat()
-  if (all.some(({ kind }) => partOf[kind] === 'SEALED')) throw new Error('what is sealed is written by hand')
+  if (all.some(({ kind }) => partOf[kind] === 'SEALED')) throw new Error('sealed facts must be written through putFact')
   const rows = all.map(
     ({ id = randomUUID(), from, until = null, unitId = null, positionId = null, kinId = null, decided = true, ...rest }) => ({
       ...at(office),
@@ -143,14 +156,14 @@ export async function addFact(ctx: Context, office: Node, facts: NewFact | reado
   for (const cadreId of new Set(all.map((fact) => fact.cadreId))) ctx.happened('cadres.fact.saved', office, cadreId)
 }
 
-/** Keeps what a fact says now, before it is changed. */
+/** Saves a fact's current version in `cadres.wording`. Call this before changing the fact. */
 export const keepWording = (ctx: Context, { county }: Node, id: string): Promise<unknown> =>
   ctx.query(sql`
     insert into cadres.wording (county, path, fact_id, cadre_id, was, answers_sealed, by_name)
     select county, path, id, cadre_id, to_jsonb(f) - 'answers_sealed' - 'path', answers_sealed, ${writer(ctx)} from cadres.fact f
     where county = ${county} and id = ${id}`)
 
-/** Gives a fact its last day, which is never before its first. */
+/** Sets a fact's end date, but no earlier than its start date. */
 export async function endFact(ctx: Context, office: Node, id: string, until: string): Promise<void> {
   await keepWording(ctx, office, id)
   const { cadreId } = await ctx.get(sql<{ cadreId: string }>`

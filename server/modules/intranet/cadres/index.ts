@@ -1,4 +1,4 @@
-/** Cadres 干部: files, facts and the establishment, and the rights to them. Intranet only. */
+/** Cadres (干部): personnel files, their facts, the establishment, and access control for them. Intranet only. */
 import { followingMoves } from '#modules/directory/organisations'
 import type { Module } from '#platform'
 import { toDecide } from './archive/ages.ts'

@@ -1,7 +1,10 @@
-/** Which files a file's relatives have. */
+/** Matches the relatives named in a file to their own files. */
 import type { Cadre, Fact } from './file.ts'
 
-/** @returns the files that a `KIN` fact means. Whoever is only named is taken for the person of that name, unless their birthdays differ. */
+/**
+ * Returns a function that maps a `KIN` fact to file ids. An unlinked relative matches every file with that name, unless the dates of birth
+ * differ.
+ */
 export function kinAmong(files: readonly Cadre[], birthdayOf: (cadreId: string) => unknown): (kin: Fact) => string[] {
   const byName = Map.groupBy(files, ({ name }): unknown => name)
   return ({ kinId, answers: { name, bornOn } }) =>
@@ -10,7 +13,10 @@ export function kinAmong(files: readonly Cadre[], birthdayOf: (cadreId: string) 
       : [kinId]
 }
 
-/** Kin and one's own file are known by name, so a name is kept without signs that nobody sees, and without spaces beside Chinese characters. */
+/**
+ * Removes invisible characters, and spaces next to Chinese characters. Own and relatives' files are recognised by name, so names are stored
+ * in this form.
+ */
 export const plainName = (name: string): string =>
   name
     .replaceAll(/\p{Default_Ignorable_Code_Point}/gu, '')

@@ -1,4 +1,4 @@
-/** Rights inside: purposes, one's own file, what is sealed, and what the head sees of it all. */
+/** Tests access control for files: purposes, own and relatives' files, sealed sections, approvals and the head's access log. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import * as cadres from '#contract/intranet/cadres'
@@ -31,7 +31,7 @@ const read = (who: Person, params: { organisationId: string; cadreId: string }, 
   who.call(cadres.getCadre, { params, query: { purpose } })
 const fileOf = (name: string) => openFile(officer, testApp.node('甲县委'), name)
 
-test('a purpose opens its parts and fields and no others; the head finds each look by its watermark', async () => {
+test('a purpose shows only its sections and fields, and the head can find each access by its watermark', async () => {
   const file = await fileOf('李明')
   await writeFact(officer, file, particulars)
   await writeFact(officer, file, { kind: 'KIN', from, answers: { relation: '妻子', name: '王芳' } })
@@ -44,7 +44,7 @@ test('a purpose opens its parts and fields and no others; the head finds each lo
   expect(await officer.refusal(cadres.listFileLooks, { params: office, query: {} })).toMatchObject({ status: 403 })
 })
 
-test('nobody reads their own file or a relative’s, nor anybody above the office', async () => {
+test('a file cannot be read by its subject, their relatives or a higher office', async () => {
   const [own, son, brother] = [await openFile(head, testApp.node('甲县委'), '陈思远'), await fileOf('陈小军'), await fileOf('陈思齐')]
   await writeFact(head, son, { kind: 'KIN', from, answers: { relation: '父亲', name: '陈思远' } })
   await writeFact(head, own, { kind: 'KIN', from, answers: { relation: '弟弟', name: '陈思齐' } })
@@ -60,7 +60,7 @@ test('nobody reads their own file or a relative’s, nor anybody above the offic
   expect([(await asked(son.organisationId)).status, (await asked(testApp.node('省委').id)).status]).toEqual([403, 404])
 })
 
-test('a correction keeps the wording before it, and the same request again is no second one', async () => {
+test('a correction saves the previous version and is idempotent', async () => {
   const params = await writeFact(officer, await fileOf('赵强'), particulars)
   const body = { ...particulars, answers: { ...particulars.answers, bornOn: '1979-03-02' }, version: 1 }
   for (const _ of [1, 2]) expect(await officer.call(cadres.putFact, { params, body })).toMatchObject({ version: 2 })
@@ -69,7 +69,7 @@ test('a correction keeps the wording before it, and the same request again is no
   expect(await testApp.inside((ctx) => ctx.query(kept))).toEqual([{ born: '1979-03-02' }, { born: '1980-03-02' }])
 })
 
-test('what is sealed takes two, is open to the one who asked, and stands nowhere in clear', async () => {
+test('the sealed section needs approval, opens only to the requester, and is not stored in plaintext', async () => {
   const file = await fileOf('孙伟')
   const fact = await writeFact(officer, file, letter)
   for (const who of [officer, head]) expect((await read(who, file)).facts).toEqual([])
@@ -83,7 +83,7 @@ test('what is sealed takes two, is open to the one who asked, and stands nowhere
   expect(await testApp.inside((ctx) => ctx.query(sql`select from cadres.fact f where f::text like '%违规经商%'`))).toEqual([])
 })
 
-test('kin are kin whichever file says so, by name or by link; such a head is not asked to open what is sealed', async () => {
+test('kinship counts from either file, by name or link, and a related head is not asked to approve unsealing', async () => {
   const [own, sister, linked] = [await fileOf('韩立新'), await fileOf('韩立华'), await fileOf('韩小雨')]
   await writeFact(officer, own, { kind: 'KIN', from, answers: { relation: '妹妹', name: '韩立华' } })
   await writeFact(officer, linked, { kind: 'KIN', from, kinId: own.cadreId, answers: { relation: '父亲', name: '韩立新（曾用名韩兵）' } })
@@ -93,7 +93,7 @@ test('kin are kin whichever file says so, by name or by link; such a head is not
   expect(JSON.stringify(await near.call(listAgreements, {}))).not.toContain('韩立华')
 })
 
-test('in an emergency one opens it alone, for half an hour, and not again until a head has taken note', async () => {
+test('emergency access needs no approval, lasts 30 minutes, and cannot be repeated until a head acknowledges it', async () => {
   const file = await fileOf('周涛')
   await writeFact(officer, file, letter)
   const breaking = (openingId: string) => ({ params: { ...file, openingId }, body: { kind: 'EMERGENCY', reason: '今晚上会' } }) as const
@@ -112,7 +112,7 @@ test('in an emergency one opens it alone, for half an hour, and not again until 
   await officer.call(cadres.openSealed, breaking(randomUUID()))
 })
 
-test('what a move is judged by is mended alone on its day; after that a head of the office agrees, and none above is asked', async () => {
+test('an officer can correct a critical fact alone on the same day, and later needs a head of the same office', async () => {
   const file = await fileOf('吴刚')
   const sanction = { kind: 'SANCTION', from, answers: { sanction: 'DEMERIT', by: '县监委' } } as const
   const [slip, stands, born] = [
@@ -146,7 +146,7 @@ test('what a move is judged by is mended alone on its day; after that a head of 
   expect((await read(officer, file)).facts.map(({ kind }) => kind).toSorted()).toEqual(['OFFICE', 'PARTICULARS'])
 })
 
-test('to write the head into a file as kin hides no look from them', async () => {
+test("adding the head as a relative does not hide access from the head's log", async () => {
   const file = await fileOf('钱进')
   await writeFact(head, file, { kind: 'KIN', from, answers: { relation: '表姐', name: '罗文英' } })
   await read(officer, file)
@@ -155,11 +155,11 @@ test('to write the head into a file as kin hides no look from them', async () =>
 
 const waits = { code: 'AGREEMENT_NEEDED' }
 type Address = Awaited<ReturnType<typeof fileOf>>
-/** What becomes of a fact that the officer adds. */
+/** Adds a fact as the officer. Returns 'alone' if it succeeds, and 'two' if it needs a second person. */
 const adding = async (file: Address, body: BodyIn<typeof cadres.putFact>) =>
   (await officer.ask(cadres.putFact, { params: { ...file, factId: randomUUID() }, body })).status === 200 ? 'alone' : 'two'
 
-test('no officer alone gives a file another name, or makes a head its kin: either would shut the head out', async () => {
+test('renaming a settled file or making a head its relative needs approval, because either could exclude the head', async () => {
   const [fresh, kept, heads] = [await fileOf('郑杰'), await fileOf('郑斌'), await fileOf('罗文英')]
   await writeFact(head, kept, particulars)
   const naming = (params: Address, name: string, version = 1) => ({ params, body: { name, sex: 'MALE', version } }) as const
@@ -173,7 +173,7 @@ test('no officer alone gives a file another name, or makes a head its kin: eithe
   expect((await officer.refusal(cadres.putCadre, naming(kept, '郑彬'))).detail).toContain('郑斌，男 → 郑彬，男')
 })
 
-test('what is added to a settled file gives nobody years, an office, a grade or 优秀 by one hand', async () => {
+test('adding seniority, an office, a grade or 优秀 to a settled file needs approval', async () => {
   const [cadre, recruit] = [await fileOf('冯岩'), await fileOf('冯雪')]
   const held = (level: string, until: string | null) =>
     ({ kind: 'OFFICE', from: '2010-01-01', until, answers: { title: '某职', level } }) as const
@@ -193,7 +193,7 @@ test('what is added to a settled file gives nobody years, an office, a grade or 
   ]).toEqual(['alone', 'alone', 'alone'])
 })
 
-test('a colleague’s entry does not become one’s own by mending it, and where somebody comes from is changed by two', async () => {
+test("editing a colleague's fact does not make it one's own, and changing the native place needs approval", async () => {
   const answers = { ...particulars.answers, nativePlace: '金平' }
   const params = await writeFact(head, await fileOf('何平'), { ...particulars, answers })
   const mending = (more: object, version: number) => ({ params, body: { ...particulars, answers: { ...answers, ...more }, version } })
@@ -202,7 +202,7 @@ test('a colleague’s entry does not become one’s own by mending it, and where
     expect(await officer.refusal(cadres.putFact, mending(more, 2))).toMatchObject(waits)
 })
 
-test('the head reads all that would change, and the officer who is told the old wording has looked', async () => {
+test('an approval request describes the whole change, and showing the old value to the officer is logged', async () => {
   const [file, other] = [await fileOf('曹军'), await fileOf('曹丽')]
   const wife = { kind: 'KIN', from, answers: { relation: '妻子', name: '王芳' } } as const
   const params = await writeFact(head, file, wife)
@@ -216,7 +216,7 @@ test('the head reads all that would change, and the officer who is told the old 
   expect((await officer.refusal(cadres.putUnit, { params: { ...office, unitId }, body })).detail).toContain('事业单位')
 })
 
-test('a second unit or position of the same name is more places, and takes a head', async () => {
+test("a second unit or position with the same name needs a head's approval", async () => {
   const { unitId } = await plantBureau(officer, testApp.node('甲县委'), '水务局')
   const unit = { name: '水务局', kind: 'GOVERNMENT', level: 'TOWNSHIP_CHIEF', establishment: 99, areaCode: null } as const
   expect(await officer.refusal(cadres.putUnit, { params: { ...office, unitId: randomUUID() }, body: unit })).toMatchObject(waits)
@@ -230,7 +230,7 @@ test('a second unit or position of the same name is more places, and takes a hea
   await officer.call(cadres.putPosition, twin)
 })
 
-test('a head who reads a wish has looked, once; no notice tells it, kin who come later do not see it, and the outcome leads to the file', async () => {
+test('an approval request is logged once when read, is hidden from notifications and later-joining relatives, and links to the file', async () => {
   const file = await fileOf('许平')
   const params = await writeFact(head, file, { kind: 'SANCTION', from, answers: { sanction: 'DEMERIT', by: '县监委', reason: '酒驾' } })
   await writeFact(head, file, { kind: 'KIN', from, answers: { relation: '哥哥', name: '许安' } })
@@ -254,7 +254,7 @@ test('a head who reads a wish has looked, once; no notice tells it, kin who come
   expect(await noticesOf(officer)).toContain(`/console/files?purpose=KEEPING&cadre=${file.cadreId}`)
 })
 
-test('a space or a sign that nobody sees makes no other name: not of one’s own file, and not of a relative', async () => {
+test('spaces and invisible characters in a name do not bypass the own-file and relative checks', async () => {
   const own = { params: { ...office, cadreId: randomUUID() }, body: { name: '和\u200B春 梅', sex: 'FEMALE' } } as const
   const herself = await testApp.signIn('PERSONNEL_OFFICER', '甲县委', { name: '和春梅' })
   expect.soft((await herself.ask(cadres.putCadre, own)).body).toMatchObject({ code: 'OWN_FILE' })

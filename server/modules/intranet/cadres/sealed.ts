@@ -1,4 +1,7 @@
-/** The sealed part of a file is opened by two people, or by one in an emergency, of which a head must take note. Either way it ends by itself. */
+/**
+ * An opening is a temporary permit to read a file's sealed (密封) section. It needs a head's approval or, in an emergency, a head's later
+ * acknowledgement. Both kinds expire automatically.
+ */
 import * as contract from '#contract/intranet/cadres'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { holds } from '#contract/roles'
@@ -20,10 +23,13 @@ import { dayOf } from '#rules'
 import { askHead } from './approvals.ts'
 import { at, getFile, isOwn } from './file.ts'
 
-/** How long it stays open. */
+/** How long each kind of opening lasts. */
 const minutes = { AGREED: 24 * 60, EMERGENCY: 30 }
 
-/** @throws DomainError AGREEMENT_NEEDED, OWN_FILE, NOT_NOTED */
+/**
+ * Gives the caller temporary access to a file's sealed section.
+ * @throws DomainError AGREEMENT_NEEDED, OWN_FILE, NOT_NOTED
+ */
 export async function openSealed(
   ctx: Context,
   services: Services,
@@ -58,7 +64,7 @@ export async function openSealed(
   ctx.happened(body.kind === 'AGREED' ? 'cadres.sealed.opened' : 'cadres.sealed.broken', node, cadreId)
 }
 
-/** By whoever opened it, or by a head, who thereby takes note of what another did. */
+/** Ends an opening. Its user or a head may do so. A head who ends another user's opening also acknowledges it. */
 export async function endOpening(ctx: Context, office: Node, id: string): Promise<void> {
   const { id: me, name } = ctx.account
   const isHead = holds(ctx.post.role, 'decide:personnel', true)
@@ -82,7 +88,7 @@ export async function listOpenings(
   return pageOf(rows, limit)
 }
 
-/** A head is asked to take note of each emergency of another. */
+/** Tasks for a head to acknowledge other users' emergency openings. */
 export const toNote: TasksOf = async (ctx) => {
   const { post } = ctx.caller
   if (post === null || !holds(post.role, 'decide:personnel', true)) return []

@@ -1,4 +1,4 @@
-/** Finding files, and opening them from what is on record elsewhere. */
+/** Searches files, and creates them from the member roster or an imported form. */
 import { hash } from 'node:crypto'
 import * as contract from '#contract/intranet/dossier'
 import type { ReturnsOf } from '#contract/operation'
@@ -19,7 +19,10 @@ type Listed = ReturnsOf<typeof contract.listCadres>
 
 const gradeWords = Object.fromEntries(Object.entries(grades).map(([grade, { zh }]) => [grade, zh]))
 
-/** Whoever holds no office is shown with unit and grade. By the spelling of names, never by standing. The caller's own file and those of relatives are not among them. */
+/**
+ * Lists files by pinyin name, never by rank, without the caller's own and relatives' files. A person with no office is shown with unit and
+ * grade.
+ */
 export async function listCadres(ctx: Context, { node, query }: Call<typeof contract.listCadres>): Promise<Listed> {
   const { q, unitId, level, cursor, limit, purpose } = query
   if (cursor !== undefined && !isId(cursor)) throw invalidCursor()
@@ -42,7 +45,7 @@ export async function listCadres(ctx: Context, { node, query }: Call<typeof cont
   return { ...pageBy(rows, limit, ({ id }) => id), watermark: await exported(ctx, node, purpose, ['CAREER'], null) }
 }
 
-/** What the roster knows is not asked again. */
+/** Creates a file, prefilled with the member's data from the roster. */
 export async function openFromRoster(ctx: Context, services: Services, call: Call<typeof contract.openFromRoster>): Promise<Cadre> {
   const { node, params, body } = call
   const { name, gender, bornOn, ethnicity, joinedOn } = await getFromRoster(ctx, services.secrets, body.memberId, 'cadres.openFromRoster')
@@ -65,7 +68,10 @@ export async function openFromRoster(ctx: Context, services: Services, call: Cal
   return file
 }
 
-/** Opens a new file; it never writes into one that is there. @throws DomainError LRMX_UNREADABLE, HAS_FILE, AGREEMENT_NEEDED */
+/**
+ * Creates a file from an `.lrmx` form. Never changes an existing file.
+ * @throws DomainError LRMX_UNREADABLE, HAS_FILE, AGREEMENT_NEEDED
+ */
 export async function importLrmx(
   services: Services,
   { node, params, query, body }: Call<typeof contract.importLrmx>,
@@ -94,7 +100,7 @@ export async function importLrmx(
       return void read.notes.unshift(
         ...found.doubts.map(({ zh, en }) => ({ zh: `须经负责人同意：${zh}。`, en: `A head must agree: ${en}.` })),
       )
-    // What is agreed to is this very form, under whichever id it comes again.
+    // The approval is bound to the form's hash, so the second upload may use a different file id.
     const asked = { params: { organisationId: node.id }, body: [hash('sha256', bytes), found] }
     await agreeOnNewFile(ctx, services, node, who, { ...found, operation: contract.importLrmx, asked, fetched: true })
     await putFile(ctx, node, cadreId, who)

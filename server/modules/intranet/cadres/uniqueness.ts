@@ -1,4 +1,7 @@
-/** One person, one file: a second one would be clean of their sanctions and their kin. And no file is kept from a head by one hand. */
+/**
+ * Enforces one file per person, because a second file would hide their sanctions and relatives. Also stops a single officer from excluding
+ * a head from a file.
+ */
 import { domainError, type Context, advisoryLock, type Node, type LocalizedText, validationError } from '#platform'
 import { knowHeads } from './approvals.ts'
 import { type Cadre, factsOf, filesOf, isNearAny, ownFile } from './file.ts'
@@ -6,21 +9,21 @@ import { exported } from './auditedRead.ts'
 
 type Who = Pick<Cadre, 'id' | 'name' | 'memberId'>
 
-/** 吴 刚, 吴刚（小） and 吴刚2 are all 吴刚. */
+/** Normalises a name for comparison: 吴 刚, 吴刚（小） and 吴刚2 all become 吴刚. */
 const bare = (name: string) =>
   name
     .normalize('NFKC')
     .replaceAll(/\(.*?\)|\P{L}|\p{Default_Ignorable_Code_Point}/gu, '')
     .toLowerCase()
 
-/** A form knows only the month, and its first day is written down. */
+/** Imported forms give only the month, stored as its first day. Such a date matches any day of that month. */
 const isSameBirth = (one: string, other: string) =>
   one === other || (one.slice(0, 7) === other.slice(0, 7) && [one, other].some((day) => day.endsWith('-01')))
 
 /**
- * The other files of this name.
- * @param field where a refusal stands; without, it is the whole request's
- * @throws DomainError HAS_FILE where one has this birthday too, unless the roster knows them as two members
+ * Returns the other files with this name, and rejects duplicates.
+ * @param field the field to report the error on; by default the whole request
+ * @throws DomainError HAS_FILE if one also has this date of birth, unless they are linked to different members
  */
 export async function namesakesOf(ctx: Context, office: Node, who: Who, bornOn: unknown, field?: string): Promise<Cadre[]> {
   await advisoryLock(ctx, `names ${office.id}`)
@@ -35,7 +38,7 @@ export async function namesakesOf(ctx: Context, office: Node, who: Who, bornOn: 
   throw field === undefined ? domainError('HAS_FILE', zh, en) : validationError('HAS_FILE', field, zh, en)
 }
 
-/** Would these relatives make a head kin to a file, and so keep them from it and from its cases? */
+/** Checks whether these relatives would make a head related to a file, and so exclude the head from it and its cases. */
 export async function shutsHeadOut(
   ctx: Context,
   office: Node,
@@ -50,8 +53,8 @@ export async function shutsHeadOut(
 }
 
 /**
- * What a head must weigh before a file gets this name or link; nothing, where an officer does it alone.
- * @returns `cadreIds`: the files that whoever agrees must not be near to
+ * Lists the reasons why a file's name or roster link needs a head's approval. `doubts` is empty if it needs none.
+ * @returns also `cadreIds`, the files to which the approver must not be related
  * @throws DomainError HAS_FILE, OWN_FILE
  */
 export async function doubtsAbout(

@@ -1,4 +1,7 @@
-/** Units and their positions. An officer writes them down; since moves are judged by them, a change takes a head, and so does a second one of the same name. */
+/**
+ * Units and their positions. An officer can create them alone. Appointments depend on them, so a change or a duplicate name needs a head's
+ * approval.
+ */
 import * as contract from '#contract/intranet/cadres'
 import type { ReturnsOf } from '#contract/operation'
 import { levels, unitKinds } from '#contract/intranet/personnel'
@@ -19,7 +22,7 @@ import { mustHave } from './write.ts'
 
 type Establishment = ReturnsOf<typeof contract.listUnits>
 
-/** Units by name; positions from the highest level down. */
+/** Lists the units by name, and the positions from the highest level down. */
 export async function unitsOf(ctx: Context, office: Node): Promise<Establishment> {
   const units = await ctx.query(sql<Establishment['units'][number]>`
     select id, name, kind, level, establishment, area_code, version from cadres.unit where node_id = ${office.id} order by name, id`)
@@ -29,7 +32,10 @@ export async function unitsOf(ctx: Context, office: Node): Promise<Establishment
   return { units, positions }
 }
 
-/** @param beforeChange called when the row is to say something else, or is new and has a twin */
+/**
+ * Creates or updates a unit or position.
+ * @param beforeChange called before an update, and before creating a row with a duplicate name
+ */
 async function putOwn(
   ctx: Context,
   office: Node,

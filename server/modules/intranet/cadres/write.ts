@@ -1,4 +1,4 @@
-/** What is written into files by hand. */
+/** Manual edits to files and facts, and the approvals that they need. */
 import * as contract from '#contract/intranet/cadres'
 import { factKinds, partOf, sexes } from '#contract/intranet/personnel'
 import {
@@ -28,7 +28,7 @@ import { doubtsAbout, namesakesOf, shutsHeadOut } from './uniqueness.ts'
 
 type Kept = Fact & { decided: boolean; isSettled: boolean; sealed: Buffer | null }
 
-/** A fact is settled unless the caller, and nobody else, has written it by hand today. */
+/** Loads and locks facts. A fact is settled unless the caller entered it manually today and no other user has edited it. */
 const keptFacts = (ctx: Context, { county }: Node, which: RawBuilder<unknown>) =>
   ctx.query(sql<Kept>`
     select ${factColumns}, decided, answers_sealed as sealed, decided or written_on < platform.today() or by_name <> ${writer(ctx)} or exists (
@@ -52,7 +52,7 @@ async function overfills(ctx: Context, office: Node, id: string, { positionId, u
   return (await ctx.find(full)) !== undefined
 }
 
-/** An officer adds to a file alone. To change what it is judged by takes a head. */
+/** Checks whether saving a fact needs a head's approval. Ordinary additions do not; changes that affect critical facts do. */
 async function takesHead(ctx: Context, office: Node, file: Cadre, id: string, before: Kept | undefined, now: Said): Promise<boolean> {
   if (before !== undefined && isGuarded(before) && (before.decided || now.kind !== 'PARTICULARS' || !keepsParticulars(before, now)))
     return true
@@ -62,7 +62,7 @@ async function takesHead(ctx: Context, office: Node, file: Cadre, id: string, be
   return overfills(ctx, office, id, now)
 }
 
-/** A fact as the head who is asked reads it, with whatever it is linked to. */
+/** Formats a fact for the approver, with its linked unit, position or file. */
 async function inWords(ctx: Context, { county }: Node, fact: Said | undefined): Promise<LocalizedText> {
   if (fact === undefined) return { zh: '（无）', en: '(nothing)' }
   const { kind, from, until, answers, unitId, positionId, kinId } = fact
@@ -83,7 +83,7 @@ const changeInWords = (name: string, before: LocalizedText, now: LocalizedText):
   en: `Change the file of ${name}: ${before.en} → ${now.en}`,
 })
 
-/** Whoever asks is told what the fact says now, which is a look. */
+/** Requires approval for a change to a fact. The response shows the requester the current value, so the access is logged. */
 async function agreeOnFact(
   ctx: Context,
   services: Services,
@@ -106,7 +106,7 @@ function whoInWords({ name, sex }: Pick<Cadre, 'name' | 'sex'>, also: readonly L
   return { zh: all.map(({ zh }) => zh).join('，'), en: all.map(({ en }) => en).join(', ') }
 }
 
-/** Goes on where there is no doubt about a new file, or a head has agreed. */
+/** Requires a head's approval for a new file if there are any `doubts`. */
 export async function agreeOnNewFile(
   ctx: Context,
   services: Services,
@@ -120,7 +120,10 @@ export async function agreeOnNewFile(
   await needsHead(ctx, services, office, cadreIds, { matter: [office.id, who.name], ...wish, about })
 }
 
-/** Whose file it is decides who is kin and who sees its looks: once something in it is settled, or where there is a doubt, that takes a head. */
+/**
+ * Creates a file or changes its identity. The identity decides who is a relative and who sees the access log. So it needs a head's approval
+ * once any fact is settled, or if `doubtsAbout` finds a reason.
+ */
 export async function putCadre(ctx: Context, services: Services, { node, params, body }: Call<typeof contract.putCadre>): Promise<Cadre> {
   const { cadreId: id } = params
   const named = { ...body, name: plainName(body.name) }
@@ -142,7 +145,7 @@ export async function putCadre(ctx: Context, services: Services, { node, params,
   return putFile(ctx, node, id, named)
 }
 
-/** @throws DomainError INVALID naming the field, when the office has no such row */
+/** @throws DomainError INVALID naming the field, if the office has no such row */
 export async function mustHave(ctx: Context, office: Node, table: string, field: string, id: string | null): Promise<void> {
   if (
     id === null ||
@@ -199,7 +202,7 @@ export async function putFact(ctx: Context, services: Services, { node, params, 
   return { id, version: (before?.version ?? 0) + 1 }
 }
 
-/** Twice is once. */
+/** Deletes a fact and keeps its last version in the history. Idempotent. */
 export async function strikeFact(ctx: Context, services: Services, { node, params }: Call<typeof contract.strikeFact>): Promise<void> {
   const file = await getFile(ctx, node, params.cadreId, true)
   const [fact] = await keptFacts(ctx, node, sql`id = ${params.factId}`)

@@ -1,4 +1,4 @@
-/** An application inside: how it arrives, is read, and comes to stand by its seats. */
+/** Talent applications on the intranet: import, loading, and the state that follows from the reviewers' assignments (seats). */
 import type { judgingStates, reviewerVerdicts } from '#contract/intranet/judging'
 import type { Stream } from '#modules/core/exchange'
 import { domainError, type Context, insert, type Node, type RawBuilder, type Services, sql } from '#platform'
@@ -17,7 +17,7 @@ export interface Judged {
   id: string
   state: State
   said: Application
-  /** What reviewers read. */
+  /** The anonymised text that reviewers read. `said` is the original application. */
   text: string | null
   seats: { accountId: string; name: string; verdict: Verdict | null; opinion: string }[]
 }
@@ -27,11 +27,14 @@ export const trackOf = ({ track }: Application): LocalizedText => tracks[track]?
 export const leastVerdicts = (): number => count('TALENT-REVIEW', 'min', nationalDefault)
 export const isVerdict = ({ verdict }: { verdict: Verdict | null }): boolean => verdict !== null && verdict !== 'ASIDE'
 
-/** SQL: the row of this alias is the office's own, and not that of one below. */
+/** SQL: true if the aliased row belongs to this office itself, not to one below it. */
 export const isAt = (alias: string, { county, path }: Pick<Node, 'county' | 'path'>): RawBuilder<boolean> =>
   sql<boolean>`${sql.ref(`${alias}.county`)} = ${county} and ${sql.ref(`${alias}.path`)} = ${path}`
 
-/** Held until the commit. @throws DomainError NOT_FOUND */
+/**
+ * Loads an application with its seats, and locks it until commit.
+ * @throws DomainError NOT_FOUND
+ */
 export async function readJudged(ctx: Context, keys: Keys, office: Pick<Node, 'county' | 'path'>, id: string): Promise<Judged> {
   const { state, saidSealed, textSealed } = await ctx.get(sql<{ state: State; saidSealed: Buffer; textSealed: Buffer | null }>`
     select state, said_sealed, text_sealed from judging.application a where ${isAt('a', office)} and id = ${id} for update`)
@@ -48,13 +51,16 @@ export async function readJudged(ctx: Context, keys: Keys, office: Pick<Node, 'c
   }
 }
 
-/** @throws DomainError WRONG_STATE */
+/** @throws DomainError WRONG_STATE if the application is withdrawn or decided */
 export function mustBeUndecided({ state }: Judged): void {
   if (state === 'WITHDRAWN') throw domainError('WRONG_STATE', '这份申报已经撤回，不用再评。', 'It was withdrawn, and needs no review.')
   if (!undecided.includes(state)) throw domainError('WRONG_STATE', '这份申报已经审定，不能再改。', 'It has been decided, and stays so.')
 }
 
-/** After its seats have changed: with too few it is the office's again, and once all have answered the head's. */
+/**
+ * Updates the state after the seats change. With too few reviewers the application returns to the office. When all have answered it goes to
+ * the head.
+ */
 export const settle = (ctx: Context, { county, id }: Judged): Promise<unknown> =>
   ctx.query(sql`
     update judging.application set state = (
@@ -62,7 +68,7 @@ export const settle = (ctx: Context, { county, id }: Judged): Promise<unknown> =
       from judging.seat where county = ${county} and application_id = ${id} and verdict is distinct from 'ASIDE')
     where county = ${county} and id = ${id}`)
 
-/** Whatever was said of it and about it goes. */
+/** Withdraws an application, and erases its personal data, texts and verdicts. */
 async function withdraw(ctx: Context, keys: Keys, id: string): Promise<void> {
   const found = await ctx.find(sql<{ sealed: Buffer }>`select said_sealed as sealed from judging.application where id = ${id} for update`)
   if (found === undefined) return
@@ -72,7 +78,9 @@ async function withdraw(ctx: Context, keys: Keys, id: string): Promise<void> {
     update judging.application set state = 'WITHDRAWN', said_sealed = ${keys.secrets.seal(JSON.stringify(rest))}, text_sealed = null where id = ${id}`)
 }
 
-/** The programme is the province's: its committee judges. An application does not change once it was sent. */
+/**
+ * Imports applications for the provincial committee, because the programme is provincial. An application never changes after it is sent.
+ */
 export const arriving: Stream<Application> = {
   ...applications,
   async receive(ctx, services, id, said) {

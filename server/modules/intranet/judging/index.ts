@@ -1,4 +1,6 @@
-/** Judging 人才评审, on the intranet only: blind review of applications that came in from outside. Only whether they were chosen goes back. */
+/**
+ * Talent review (人才评审): blind review of applications from the extranet. Only the result, selected or not, is sent back. Intranet only.
+ */
 import * as contract from '#contract/intranet/judging'
 import { streamsHook } from '#modules/core/exchange'
 import { done, handle, type Module } from '#platform'

@@ -1,4 +1,4 @@
-/** Given doctors who apply outside: judged blind inside, and told outside with nothing but the result. */
+/** Tests that extranet applications are reviewed blind on the intranet, and that only the result is sent back. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { eraseCase, getMyCase, moveMyCase } from '#contract/core/cases'
@@ -56,7 +56,7 @@ async function arrived(name: string, n: number) {
   return { applicant, caseId, params, text, giving, own }
 }
 
-test('from the form check outside, by blind review inside, to the result outside', async () => {
+test('an application is checked on the extranet and reviewed blind on the intranet, and only its result returns', async () => {
   const [one, two, three, four] = reviewers
   const { caseId, params, text, giving, own } = await arrived('李春华', 1)
   const province = await deskAt(outer, '李省人社', '530000000000', 'LABOUR')
@@ -101,7 +101,7 @@ test('from the form check outside, by blind review inside, to the result outside
   await province.take(caseId, 'publish')
 })
 
-test('what is given up outside is gone inside, and a result that crosses it changes nothing', async () => {
+test('a withdrawn application is erased on the intranet, and a result already in transit is ignored', async () => {
   const [one, two, three] = reviewers
   const { applicant, caseId, params, giving, own } = await arrived('王秋实', 2)
   await officer.call(contract.putReviewers, giving([one, two, three]))
@@ -114,7 +114,7 @@ test('what is given up outside is gone inside, and a result that crosses it chan
   expect(await head.call(contract.getJudged, { params })).toMatchObject({ state: 'WITHDRAWN', name: '', text: '' })
 })
 
-test('what is erased outside after the decision is gone inside, with the verdicts', async () => {
+test('erasing a decided case on the extranet also erases the application and verdicts on the intranet', async () => {
   const { caseId, params, giving } = await arrived('张冬梅', 4)
   await officer.call(contract.putReviewers, giving(reviewers.slice(0, 3)))
   for (const reviewer of reviewers.slice(0, 3)) await reviewAll(reviewer, organisationId, 'AGAINST', '成果不足')
@@ -126,7 +126,7 @@ test('what is erased outside after the decision is gone inside, with the verdict
   expect(JSON.stringify(await head.call(contract.getJudged, { params }))).not.toMatch(/张冬梅|六万名|成果不足/)
 })
 
-test('nobody reads their own application, and the head outside can call one back', async () => {
+test('an applicant cannot read their own application on the intranet, and the extranet head can recall it', async () => {
   const { caseId, params, own } = await arrived('何处长', 3)
   expect((await head.refusal(contract.getJudged, { params })).code).toBe('NOT_FOUND')
   expect((await head.call(contract.listJudged, { params: { organisationId }, query: {} })).items).toEqual([])

@@ -1,4 +1,4 @@
-/** The office's part: it reads names, blinds, seats reviewers, and its head decides. */
+/** The office's operations: staff read the full application, anonymise it and assign reviewers, and the head decides. */
 import type * as contract from '#contract/intranet/judging'
 import type { BodyOf, QueryOf, ReturnsOf } from '#contract/operation'
 import { holds, innerRoles } from '#contract/roles'
@@ -36,7 +36,7 @@ import {
 } from './application.ts'
 import { declaredIn } from './reviewer.ts'
 
-/** In the order in which they came. Whoever has the name of an applicant is not shown that application. */
+/** Lists applications by arrival: open ones oldest first, others newest first. Omits those whose applicant has the caller's name. */
 export async function listJudged(ctx: Context, keys: Keys, office: Node, query: QueryOf<typeof contract.listJudged>) {
   const isOpen = query.which === 'open'
   const rows = await ctx.query(sql<{ id: string; state: State; sealed: Buffer; key: string }>`
@@ -69,7 +69,7 @@ const undeclared: LocalizedText = { zh: '还没有申明单位', en: 'has not de
 const ofOffice: LocalizedText = { zh: '做人事工作，看得到姓名', en: 'works for the office, and reads names' }
 const gone: LocalizedText = { zh: '已不是评审专家', en: 'is a reviewer no more' }
 
-/** The experts of the office and whoever has a seat, each with what speaks against them. */
+/** Lists the office's experts and the assigned reviewers, each with any conflict of interest. */
 async function reviewersFor(ctx: Context, keys: Keys, office: Node, { said, seats }: Judged) {
   const [experts, staff] = [await holdersOf(ctx, office.id, ['EXPERT']), await holdersOf(ctx, office.id, innerRoles)]
   const rows = await ctx.query(sql<{ accountId: string; name: string; sealed: Buffer | null; isStaff: boolean }>`
@@ -99,7 +99,10 @@ export async function getJudged(ctx: Context, keys: Keys, office: Node, id: stri
   return { ...rowOf(judged), unit, line, signers, recommendation, ...review }
 }
 
-/** @throws DomainError INVALID for a name in the text, a reviewer with a conflict, or too few; WRONG_STATE */
+/**
+ * Saves the anonymised text and assigns the reviewers.
+ * @throws DomainError INVALID for a name left in the text, a reviewer with a conflict, or too few reviewers; WRONG_STATE
+ */
 export async function putReviewers(
   ctx: Context,
   keys: Keys,
@@ -163,7 +166,10 @@ export async function putReviewers(
   ctx.happened('judging.application.given', office, id)
 }
 
-/** The result leaves with the next package. @throws DomainError WRONG_STATE, SAME_PERSON */
+/**
+ * Records the head's decision and queues the result for the next package.
+ * @throws DomainError WRONG_STATE, SAME_PERSON
+ */
 export async function decide(ctx: Context, services: Services, office: Node, id: string, chosen: boolean): Promise<void> {
   const judged = await readOthers(ctx, services, office, id)
   const state = chosen ? 'CHOSEN' : 'NOT_CHOSEN'

@@ -1,4 +1,4 @@
-/** A reviewer's part. They read the blinded text and their own verdict, and learn nothing of applicant or colleagues. */
+/** The reviewer's operations. A reviewer sees the anonymised text and their own verdict, but neither the applicant nor other reviewers. */
 import type * as contract from '#contract/intranet/judging'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
 import { type Context, DomainError, type Node, put, sql, validationError } from '#platform'
@@ -34,7 +34,7 @@ interface Seat {
   opinionSealed: Buffer | null
 }
 
-/** The caller's seats at what is not decided, the first due first. Who stands aside reads no more. */
+/** Lists the caller's seats on undecided applications, by due date. Omits those from which they are recused. */
 export const ownSeats = (ctx: Context, office: Node): Promise<Seat[]> =>
   ctx.query(sql<Seat>`
     select s.id, s.application_id, a.due_on, s.verdict, a.said_sealed, a.text_sealed, s.opinion_sealed
@@ -64,7 +64,10 @@ async function answer(ctx: Context, keys: Keys, office: Node, judged: Judged, ve
   ctx.happened('judging.application.reviewed', office, judged.id)
 }
 
-/** Where a conflict follows from it they stand aside for good, so that trying a name costs the seat. */
+/**
+ * Saves the reviewer's unit and ties. A resulting conflict recuses them permanently, so guessing an applicant's name costs them that
+ * review.
+ */
 export async function declareTies(ctx: Context, keys: Keys, office: Node, declared: Declared): Promise<void> {
   const before = await findDeclared(ctx, office)
   if (before !== undefined && keys.secrets.open(before.sealed) === JSON.stringify(declared)) return
@@ -83,7 +86,10 @@ export async function declareTies(ctx: Context, keys: Keys, office: Node, declar
   ctx.happened('judging.reviewer.declared', office, ctx.account.id)
 }
 
-/** It can be changed until the head has decided; standing aside cannot. @throws DomainError INVALID without reasons, WRONG_STATE, NOT_FOUND */
+/**
+ * Saves a verdict. It can be changed until the head decides, but a recusal is final.
+ * @throws DomainError INVALID without reasons, WRONG_STATE, NOT_FOUND
+ */
 export async function putVerdict(
   ctx: Context,
   keys: Keys,

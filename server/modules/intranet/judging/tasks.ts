@@ -1,4 +1,4 @@
-/** On 今天: one line for each kind of work, without names, whose button opens the first that waits. */
+/** Review tasks on 今天: one per kind of work, without names. The button opens the first pending application. */
 import { holds } from '#contract/roles'
 import { type Context, type LocalizedText, sql, type Task, type TasksOf } from '#platform'
 import { isAt, type Keys, saidIn, type State } from './application.ts'

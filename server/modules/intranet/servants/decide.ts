@@ -1,4 +1,7 @@
-/** What is decided about one civil servant. Each is judged when it is written down, and again when it is approved: the same function, under the office's lock. */
+/**
+ * Decisions about one civil servant. The same function evaluates a case when it is opened and again, under the office's lock, when it is
+ * approved.
+ */
 import { accountsNear, addFact, endFact, exported, type Fact, getFile, isNearAny, look, type NewFact } from '#modules/intranet/cadres'
 import type { StepHooks } from '#modules/core/cases'
 import { findNode } from '#modules/directory/organisations'
@@ -9,15 +12,18 @@ import { type Grade, grades, roomFor } from '#rules/grades'
 import { kinAt, leading, type Person, prospectFor, quotaAt, retirementFor, type Staff, staffOn, trialOf, unfitOf } from './people.ts'
 
 export interface Judged {
-  /** Whose files it concerns. */
+  /** The ids of the files concerned. */
   about: string[]
   brought: Answers
-  /** What the approval ends, and on which last day. */
+  /** The facts that approval ends, and their last day. */
   ends?: { facts: readonly (Fact | undefined)[]; until: string }
   adds?: NewFact[]
 }
 
-/** @throws DomainError naming the answer that stands against it */
+/**
+ * Validates a case and computes its effects.
+ * @throws DomainError naming the field that fails a check
+ */
 export type Judge = (ctx: Context, office: Node, answers: Answers) => Promise<Judged>
 
 export const refusal = (field: string, { zh, en }: LocalizedText) => validationError('WRONG_STATE', `body.answers.${field}`, zh, en)
@@ -27,14 +33,17 @@ export const together = (lines: readonly LocalizedText[]): LocalizedText => ({
   en: lines.map(({ en }) => en).join('. '),
 })
 
-/** The person of a case, or those on its sheet. */
+/** Returns the file id of the case's subject, or the ids on its assessment sheet. */
 const filesIn = (answers: Answers): string[] =>
   answers['person'] === undefined ? Object.keys(answers['outcomes'] ?? {}) : [idIn(answers, 'person')]
 
-/** What a case tells of a file is a look at it, and its paper an export. @returns the watermark */
+/**
+ * Logs reading a case as file access, and downloading its PDF as an export.
+ * @returns the watermark
+ */
 async function recorded(ctx: Context, services: Services, office: Node, answers: Answers, paper?: string): Promise<string> {
   if (answers['person'] === undefined) return exported(ctx, office, 'GRADE', ['CONDUCT'], paper ?? null)
-  // Whoever comes into a unit is checked for kin there, as for an appointment.
+  // Joining a unit includes a check for relatives there, as in an appointment.
   const moves = answers['unit'] !== undefined
   const only = ['BASIC', 'CAREER', 'CONDUCT', ...(moves ? (['FAMILY'] as const) : [])] as const
   return (await look(ctx, services, office, idIn(answers, 'person'), moves ? 'APPOINTMENT' : 'GRADE', { only, paper })).watermark
@@ -46,11 +55,11 @@ async function officeOf(ctx: Context, organisationId: string | null): Promise<No
   return office
 }
 
-/** The consequences of a definition that is judged so. */
+/** Builds a procedure's step hooks from its evaluator. */
 export const judgedBy = (judge: Judge): Partial<StepHooks> => ({
   async opens(ctx, services, { organisation }, answers) {
     if (organisation === null) throw new DomainError('NOT_FOUND')
-    // First, since a refusal tells of the file too.
+    // Log first, because an error message also reveals file contents.
     await recorded(ctx, services, organisation, answers)
     const { about, brought } = await judge(ctx, organisation, answers)
     for (const id of about) await getFile(ctx, organisation, id)
@@ -105,7 +114,10 @@ function mustHaveRoom(staff: Staff, unitId: string | null, now: Grade | null, to
   return sentence
 }
 
-/** Kin may serve in one unit, though not in every post, and no post is named here: so the office says how they are kept apart, and the head reads it. */
+/**
+ * Requires an explanation if relatives work in the unit. That is allowed, but not in all positions, and this case names no position. So the
+ * office states how they are separated, and the head reviews it.
+ */
 function mustAvoid(staff: Staff, person: Person, unit: { id: string; name: string }, answers: Answers): LocalizedText[] {
   const names = kinAt(staff, person, unit.id).map(({ name }) => name)
   if (names.length === 0) return []
@@ -119,7 +131,7 @@ function mustAvoid(staff: Staff, person: Person, unit: { id: string; name: strin
   })
 }
 
-/** Whoever comes into a unit needs a place in its establishment and in its quota, and keeps clear of kin. */
+/** Checks that a person can join a unit: a vacancy in the establishment and in the grade quota, and avoidance of relatives. */
 function mustFit(staff: Staff, person: Person, answers: Answers, grade: Grade | null): LocalizedText {
   const unit = staff.units.find(({ id }) => id === idIn(answers, 'unit'))
   if (unit === undefined || unit.kind === 'INSTITUTION')
@@ -134,7 +146,7 @@ function mustFit(staff: Staff, person: Person, answers: Answers, grade: Grade | 
   ])
 }
 
-/** Nothing is dated back behind what it ends. */
+/** Returns the effective date, after checking that it is later than the facts that it ends. */
 function mustFollow(answers: Answers, facts: readonly (Fact | undefined)[], dayOfFact = (fact: Fact) => fact.from): string {
   const on = String(answers['on'])
   const last = facts.flatMap((fact) => (fact ? [dayOfFact(fact)] : [])).find((day) => day >= on)

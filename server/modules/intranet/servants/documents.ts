@@ -1,4 +1,4 @@
-/** 公务员登记表, made from the file. */
+/** Renders the civil servant registration form (公务员登记表) from the file. */
 import { look, unitsOf } from '#modules/intranet/cadres'
 import { levels, sexes } from '#contract/intranet/personnel'
 import { type Cell, centred, fileName, fonts, PdfDocument } from '#modules/portal/papers'
@@ -8,7 +8,7 @@ import { grades } from '#rules/grades'
 import { latest, leading, optionsOf, personOn, said, trialOf } from './people.ts'
 
 const title = '公务员登记表'
-/** 2019.03, as such forms write it. */
+/** Formats a date as 2019.03, the style of such forms. */
 const month = (day: string | null | undefined) => day?.slice(0, 7).replace('-', '.') ?? ''
 const cells = (...texts: string[]): Cell[] => texts.map((text, n) => (n % 2 === 0 ? centred(text, true) : { text }))
 

@@ -1,4 +1,4 @@
-/** 公务员统计: what the department sends upwards, counted from the files as they stand for one day. */
+/** Civil servant statistics (公务员统计) for reporting to superiors, computed from the files as of a given date. */
 import { exported } from '#modules/intranet/cadres'
 import { levels, unitKinds } from '#contract/intranet/personnel'
 import { type Column, excel, fileName, workbook } from '#modules/portal/papers'
@@ -17,7 +17,10 @@ function row(words: LocalizedText, people: readonly Person[]) {
   return { words, all: people.length, women, minorities }
 }
 
-/** The rows that are not empty, in the order of `names`; whoever fits none stands last, so that each table sums to the whole. */
+/**
+ * Builds a table of the non-empty groups, in the order of `names`. People in no group form the last row, so that each table adds up to the
+ * total.
+ */
 function table(
   words: LocalizedText,
   people: readonly Person[],

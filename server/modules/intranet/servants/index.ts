@@ -1,4 +1,7 @@
-/** Civil servants 公务员: grades, the yearly assessment and statistics. It keeps nothing itself: all is facts in the files of `cadres`. Intranet only. */
+/**
+ * Civil servants (公务员): grades, the yearly assessment and statistics. Has no tables; its data are facts in the files of `cadres`.
+ * Intranet only.
+ */
 import { caseStepsHook, choicesHook } from '#modules/core/cases'
 import * as contract from '#contract/intranet/servants'
 import { handlePaper } from '#modules/portal/papers'
@@ -25,7 +28,7 @@ export const servants: Module = {
     choicesHook.implement('servants.people', findPeople),
     choicesHook.implement('servants.units', findUnits),
     ...Object.entries(judges).map(([code, judge]) => caseStepsHook.implement(code, judgedBy(judge))),
-    // Only its own page can fill in a sheet.
+    // Not offered in the generic form, because only the assessment page can fill in the sheet.
     caseStepsHook.implement('yearly-assessment', { ...judgedBy(judgeSheet), isOffered: () => Promise.resolve(false) }),
   ],
   seed,

@@ -1,4 +1,4 @@
-/** The list of civil servants, always by name; what of it waits for the office; and who and what a case may be about. */
+/** The list of civil servants (always sorted by name), the office's tasks, and the choice providers for people and units. */
 import { exported, isNear, unitsOf } from '#modules/intranet/cadres'
 import type { Finder } from '#modules/core/cases'
 import type { ReturnsOf } from '#contract/operation'
@@ -9,7 +9,7 @@ import { addMonths, dayOf } from '#rules'
 import { grades, roomFor } from '#rules/grades'
 import { openCases, type Person, prospectFor, quotaAt, retirementFor, said, staffOn, trialOf, unfitOf } from './people.ts'
 
-/** The files that the caller may work on, by name. */
+/** Lists the files that the caller may handle, sorted by name. */
 const notNear = (ctx: Context, office: Node, which = sql`true`) =>
   ctx.query(
     sql<{
@@ -53,10 +53,10 @@ export async function list(ctx: Context, office: Node, unitId: string | undefine
 const officeOf = ({ caller: { post } }: Context): Node | undefined =>
   post && holds(post.role, 'keep:personnel', true) ? post.node : undefined
 
-/** So many months ahead a retirement is prepared. */
+/** How many months before a retirement its task appears. */
 const monthsAhead = 3
 
-/** Nobody is reminded of a promotion: full years are no claim to one. */
+/** Reminders for personnel officers. There is none for promotions, because completing the required years gives no right to one. */
 export const tasks: TasksOf = async (ctx) => {
   const office = officeOf(ctx)
   if (office === undefined || holds(ctx.post.role, 'decide:personnel', true)) return []
@@ -104,7 +104,7 @@ export const tasks: TasksOf = async (ctx) => {
     { zh: '降低一个层次；连续两年的予以辞退。', en: 'They go down one grade, or after two such years are dismissed.' },
     free.filter((person) => unfitOf(person) !== null),
   )
-  // From December to March.
+  // The yearly assessment task appears from December to March.
   const year = Number(addMonths(on, 1).slice(0, 4)) - 1
   const byUnit = Map.groupBy(staff.people, ({ unitId }) => unitId)
   const owing = staff.units.filter((unit) => {

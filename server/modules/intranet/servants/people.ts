@@ -1,4 +1,4 @@
-/** The people of an office as their facts have them on one day, and what the rules make of them. */
+/** Derives each person's status on a given date from their facts, and applies the civil service rules to it. */
 import { type Cadre, type Fact, factsOf, filesOf, kinAmong, unitsOf } from '#modules/intranet/cadres'
 import { type Context, type Node, type LocalizedText, sql } from '#platform'
 import { factForms, ofServants } from '#procedures/intranet'
@@ -6,9 +6,9 @@ import { addDays } from '#rules'
 import { type Grade, type Outcome, prospectOf, quotaOf, recruitUntil, retirementOf, sanctionUntil, unfitMeans } from '#rules/grades'
 
 export interface Person extends Cadre {
-  /** All that began by that day, and assessments whenever they were written down. */
+  /** The facts that started by that date, plus all assessments and particulars. */
   facts: Fact[]
-  /** Undefined: no civil servant. */
+  /** Undefined if the person is not a civil servant. */
   registration: Fact | undefined
   graded: Fact | undefined
   grade: Grade | null
@@ -21,7 +21,7 @@ export type Staff = Awaited<ReturnType<typeof staffOn>>
 
 const kinds = ['PARTICULARS', 'OFFICE', 'GRADE', 'REGISTRATION', 'EDUCATION', 'ASSESSMENT', 'SANCTION', 'KIN'] as const
 
-/** An answer that is a text; empty where there is none. */
+/** Returns a fact's text answer, or an empty string. */
 export const said = (fact: Fact | undefined, key: string): string => (fact?.answers[key] as string | undefined) ?? ''
 export const latest = ({ facts }: Person, kind: Fact['kind']): Fact | undefined => facts.findLast((fact) => fact.kind === kind)
 export const optionsOf = (kind: Fact['kind'], key: string): Readonly<Record<string, LocalizedText>> => factForms[kind][key]?.options ?? {}
@@ -31,7 +31,7 @@ export function personOn(file: Cadre, all: readonly Fact[], on: string): Person 
   const facts = all.filter(({ kind, from }) => from <= on || kind === 'ASSESSMENT' || kind === 'PARTICULARS')
   const holding = (kind: Fact['kind']) => facts.filter((fact) => fact.kind === kind && (fact.until ?? on) >= on)
   const [registration, graded, offices] = [holding('REGISTRATION').at(-1), holding('GRADE').at(-1), holding('OFFICE')]
-  // An appointment takes somebody to another unit without a new registration; an office beside their own does not.
+  // An appointment moves a person to another unit without a new registration. An additional, concurrent office does not.
   const seats = offices.flatMap(({ unitId }) => unitId ?? [])
   const unitId = seats.find((id) => id === registration?.unitId) ?? seats[0] ?? registration?.unitId ?? null
   const years = facts.filter((fact) => fact.kind === 'ASSESSMENT' && said(fact, 'of') === 'YEAR')
@@ -39,7 +39,7 @@ export function personOn(file: Cadre, all: readonly Fact[], on: string): Person 
   return { ...file, facts, registration, graded, grade: graded ? (said(graded, 'grade') as Grade) : null, offices, unitId, outcomes }
 }
 
-/** Everybody by name, with the units. */
+/** Loads an office's people, sorted by name, with its units and positions. */
 export async function staffOn(ctx: Context, office: Node, on: string) {
   const [files, facts, establishment] = await Promise.all([filesOf(ctx, office), factsOf(ctx, office, kinds), unitsOf(ctx, office)])
   const byFile = Map.groupBy(facts, ({ cadreId }) => cadreId)
@@ -47,7 +47,7 @@ export async function staffOn(ctx: Context, office: Node, on: string) {
   return { ...establishment, people, servants: people.filter(({ registration }) => registration), on, at: office.county }
 }
 
-/** Their relatives in a unit. It is enough that one of two files names the other. */
+/** Lists a person's relatives in a unit. It is enough that either file names the other. */
 export function kinAt({ people, on }: Staff, person: Person, unitId: string): Person[] {
   const born = new Map(people.map((each) => [each.id, latest(each, 'PARTICULARS')?.answers['bornOn']]))
   const meant = kinAmong(people, (id) => born.get(id))
@@ -57,7 +57,7 @@ export function kinAt({ people, on }: Staff, person: Person, unitId: string): Pe
   return people.filter((other) => other.id !== person.id && isThere(other) && (names(person, other) || names(other, person)))
 }
 
-/** The last day of probation of a recruit who has had neither a grade nor a leading office since. */
+/** Returns the last day of a recruit's probation. Null for others, and once the recruit has had a grade or a leading office. */
 export function trialOf({ registration, facts }: Person, at: string): string | null {
   if (registration === undefined || said(registration, 'way') !== 'RECRUITED') return null
   const since = facts.filter(({ until }) => until === null || until >= registration.from)
@@ -67,7 +67,7 @@ export function trialOf({ registration, facts }: Person, at: string): string | n
 
 const periods = { WARNING: '警告', DEMERIT: '记过', GRAVE_DEMERIT: '记大过', DEMOTION: '降级撤职', REMOVAL: '降级撤职' } as const
 
-/** Each with its last day: that of the file, else that of the law. */
+/** Lists a person's sanctions. Each ends on the date in the file, or else after the statutory period. */
 export const sanctionsOf = ({ facts }: Person) =>
   facts
     .filter(({ kind }) => kind === 'SANCTION')
@@ -77,7 +77,7 @@ export const sanctionsOf = ({ facts }: Person) =>
       return { name, words: { zh: `${zh}处分期间`, en }, from: fact.from, until: fact.until ?? sanctionUntil(periods[name], fact.from) }
     })
 
-/** Since when they have held this level without a break: a move from one office to another of the same level does not begin the years anew. */
+/** Returns the date since which the person has held this level continuously. A move between offices of the same level does not reset it. */
 function levelSince({ facts }: Person, office: Fact): string {
   const alike = facts.filter((fact) => fact.kind === 'OFFICE' && said(fact, 'level') === said(office, 'level'))
   return alike.reduceRight(
@@ -94,7 +94,10 @@ const heldBy = (person: Person) => [
 export const prospectFor = (person: Person, on: string) =>
   prospectOf({ held: heldBy(person), outcomes: person.outcomes, holds: sanctionsOf(person) }, on)
 
-/** What must follow from the latest assessment, until a grade or an office that began after its year shows that it has. */
+/**
+ * Describes the action required if the latest assessment is unfit (不称职). After a single unfit year, a later grade or office shows that
+ * it was taken.
+ */
 export function unfitOf(person: Person): LocalizedText | null {
   const year = Math.max(...Object.keys(person.outcomes).map(Number))
   if (person.outcomes[year] !== 'UNFIT') return null
@@ -109,14 +112,14 @@ export function retirementFor(person: Person) {
   return bornOn === '' ? null : retirementOf(bornOn, person.sex === 'MALE' ? 'MAN' : isSenior ? 'SENIOR_WOMAN' : 'WOMAN')
 }
 
-/** The quota of a unit, by its establishment and the tier of the office. */
+/** Returns a unit's grade quota, from its establishment and the office's administrative tier. */
 export function quotaAt({ units, servants, on, at }: Staff, unitId: string | null) {
   const tier = at.endsWith('0000') ? 'PROVINCE' : at.endsWith('00') ? 'PREFECTURE' : 'COUNTY'
   const held = servants.flatMap((person) => (person.unitId === unitId ? (person.grade ?? []) : []))
   return quotaOf(tier, units.find(({ id }) => id === unitId)?.establishment ?? 0, held, { on, at })
 }
 
-/** The cases about somebody or a unit that this module's definitions have open. */
+/** Lists the office's open cases of this module's procedures, with the person or unit concerned. */
 export const openCases = (ctx: Context, office: Node) =>
   ctx.query(sql<{ id: string; procedure: string; aboutId: string }>`
     select id, procedure, about_id from cases.case

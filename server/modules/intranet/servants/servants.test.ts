@@ -1,4 +1,4 @@
-/** A unit's civil servants from registration to leaving: nothing a day early, nothing over a quota, nothing by one person alone. */
+/** Tests civil servants from registration to departure: waiting periods, quotas and two-person approval. */
 import { randomUUID } from 'node:crypto'
 import exceljs from 'exceljs'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -22,7 +22,7 @@ let officer: Person
 let head: Person
 let params: { organisationId: string }
 
-/** It is noon of that day, and what was due has happened. */
+/** Sets the clock to noon on the given day and runs the timeout job. */
 async function on(day: string) {
   setClock(new Date(`${day}T12:00:00+08:00`))
   ;[officer, head] = await Promise.all([officer.elsewhere(testApp.app), head.elsewhere(testApp.app)])
@@ -48,7 +48,7 @@ async function unitOf(name: string, establishment: number) {
   return chosen(unitId, name)
 }
 
-/** Somebody who has served since 2015, and was 称职 in 2024 and 2025. */
+/** Creates a civil servant who was registered in 2015 and rated 称职 in 2024 and 2025. */
 const servant = (name: string, unit: Chosen, grade = 'CLERK_1', from = '2024-02-29') =>
   testApp.inside(async (ctx) => {
     const { id: cadreId } = await putFile(ctx, office, randomUUID(), { name, sex: 'FEMALE', memberId: null })
@@ -76,7 +76,7 @@ const tasksOf = async (who: Person) => (await who.call(listMyTasks)).items.map((
 const promotion = (person: Chosen) => ({ person, grounds: '测评和考察都好', clear: true })
 const ofFile = ({ entryId }: Chosen) => ({ ...params, cadreId: entryId })
 
-test('no promotion a day early, from 29 February neither; of two approved at once for the last place, one is', async () => {
+test('a promotion one day early is rejected, also counting from 29 February, and only one of two concurrent approvals gets the last place', async () => {
   await on('2026-02-27')
   const unit = await unitOf('财政局', 3)
   const two = [await servant('周敏', unit), await servant('白雪', unit)]
@@ -101,7 +101,7 @@ test('no promotion a day early, from 29 February neither; of two approved at onc
   expect(quota[3]).toMatchObject({ most: 1, held: 1 })
 })
 
-test('a sanction that comes while a promotion is posted stops it', async () => {
+test('a sanction during the notice period blocks the promotion', async () => {
   await on('2026-04-01')
   const person = await servant('何平', await unitOf('审计局', 10))
   const caseId = await ask('grade-promotion', promotion(person))
@@ -115,7 +115,7 @@ test('a sanction that comes while a promotion is posted stops it', async () => {
   expect(detail).toContain('警告处分期间，到2026年9月30日为止不得晋升')
 })
 
-test('a recruit is registered within the establishment, has a grade after a year, and then the form', async () => {
+test('a recruit needs a vacancy to register, and gets a grade and the registration form after a year', async () => {
   await on('2026-05-06')
   const [unit, full] = [await unitOf('民政局', 1), await unitOf('统计局', 0)]
   const person = chosen((await openFile(officer, office, '刀小玉')).cadreId, '刀小玉')
@@ -133,7 +133,7 @@ test('a recruit is registered within the establishment, has a grade after a year
   expect(text).toMatch(/公务员登记表.*刀小玉.*民政局.*录用.*一级科员.*陈思远/s)
 })
 
-test('exchange and resignation change the statistics from their day on; a leader’s resignation has ninety days', async () => {
+test("exchange and resignation affect the statistics from their effective date, and a leader's resignation has a 90-day deadline", async () => {
   await on('2026-06-01')
   const [from, to] = [await unitOf('林草局', 5), await unitOf('水务局', 5)]
   const [mover, leaver, leader] = [await servant('普芳', from), await servant('段红', from), await servant('龙云', from)]
@@ -171,7 +171,7 @@ test('exchange and resignation change the statistics from their day on; a leader
   expect((await head.call(listFileLooks, { params, query: { exports: 'yes' } })).items[0]?.paper).toBe('公务员统计')
 })
 
-test('nobody comes into the unit of a relative before it is said how they are kept apart, whichever of the two files names the other', async () => {
+test("joining a relative's unit needs an avoidance statement, whichever file names the other", async () => {
   await on('2026-06-01')
   const [from, to] = [await unitOf('交通局', 5), await unitOf('住建局', 5)]
   const [person, mother] = [await servant('马小兰', from), await servant('盘秀', to)]
@@ -189,7 +189,7 @@ test('nobody comes into the unit of a relative before it is said how they are ke
   expect(await refused('servant-registration', { person: son, way: 'RECRUITED', on: '2026-06-01', unit: to })).toContain('第七十四条')
 })
 
-test('nobody sees or decides what concerns a relative, and another office nothing at all', async () => {
+test("a head cannot see or decide a relative's case, and another office has no access", async () => {
   await on('2026-07-01')
   const unit = await unitOf('司法局', 5)
   const person = await servant('杨柳', unit)
@@ -203,7 +203,7 @@ test('nobody sees or decides what concerns a relative, and another office nothin
   expect((await stranger.refusal(cases.openCase, opening(elsewhere, 'grade-promotion', promotion(person)))).status).toBe(400)
 })
 
-test('a head who comes later does not refuse their own dismissal', async () => {
+test('a head who is appointed later cannot reject their own dismissal', async () => {
   await on('2026-07-01')
   const person = await servant('苏梅', await unitOf('商务局', 5))
   const caseId = await ask('servant-change', { person, what: 'DISMISSED', on: '2026-07-01', grounds: '旷工' })
@@ -211,7 +211,7 @@ test('a head who comes later does not refuse their own dismissal', async () => {
   expect((await later.ask(cases.takeStep, await stepIn(head, office, caseId, 'refuse', { reason: '不同意' }))).status).toBe(404)
 })
 
-test('a case is a look at the file, and its paper an export', async () => {
+test('reading a case is logged as file access, and downloading its PDF as an export', async () => {
   await on('2026-07-01')
   const caseId = await ask('grade-promotion', promotion(await servant('唐静', await unitOf('文旅局', 5))))
   const { entries } = await officer.call(cases.getCase, { params: { ...params, caseId } })
@@ -220,7 +220,7 @@ test('a case is a look at the file, and its paper an export', async () => {
   expect([...new Set(items.map((look) => look.paper ?? ''))].toSorted()).toEqual(['', '收件回执'])
 })
 
-test('an officer does not write over what was decided by adding a fact beside it', async () => {
+test('an officer cannot override a decided fact by adding another', async () => {
   const file = ofFile(await servant('钟琴', await unitOf('卫健局', 5)))
   const adding = async (kind: 'GRADE' | 'ASSESSMENT', answers: Answers, from = '2026-06-01', until: string | null = null) =>
     (await officer.ask(putFact, { params: { ...file, factId: randomUUID() }, body: { kind, from, until, answers } })).status === 200
@@ -232,7 +232,7 @@ test('an officer does not write over what was decided by adding a fact beside it
   ]).toEqual([false, false, true, true])
 })
 
-test('优秀 for 26 % of a unit is refused, for 21 % with an approval only; who is 不称职 goes down a grade', async () => {
+test('优秀 for 26 % of a unit is rejected, 21 % needs an approval, and 不称职 leads to a demotion', async () => {
   await on('2026-11-30')
   const unit = await unitOf('教体局', 30)
   const people = await Promise.all(Array.from({ length: 19 }, (_, n) => servant(`赵${'一二三四五六七八九十甲乙丙丁戊己庚辛壬'[n]}`, unit)))

@@ -1,4 +1,4 @@
-/** 年度考核 of a unit as one sheet: who stands on it, what each may be given, and the cap on 优秀. */
+/** A unit's yearly assessment (年度考核) as one sheet: the people on it, the outcomes allowed for each, and the cap on 优秀. */
 import { exported, getFile } from '#modules/intranet/cadres'
 import type { ReturnsOf } from '#contract/operation'
 import type { getYearlySheet } from '#contract/intranet/servants'
@@ -11,7 +11,10 @@ import { openCases, optionsOf, type Person, said, sanctionsOf, staffOn } from '.
 const outcomes = optionsOf('ASSESSMENT', 'outcome')
 const others: Outcome[] = ['BASIC', 'UNFIT', 'UNDETERMINED']
 
-/** Source: 公务员考核规定, from knowledge: a recruit's first year has no outcome, and whoever is under a sanction is not 优秀. */
+/**
+ * Returns the outcomes allowed for a person. A recruit's first year has no outcome, and a sanctioned person cannot be 优秀. Source:
+ * 公务员考核规定 (from memory, not verified).
+ */
 function choicesOf(person: Person, year: number, at: string) {
   const { registration } = person
   if (registration && said(registration, 'way') === 'RECRUITED' && recruitUntil(registration.from, at) > `${year}-12-31`)
@@ -23,7 +26,10 @@ function choicesOf(person: Person, year: number, at: string) {
     : { may: others.toReversed(), why: { zh: `${held.words.zh}，一般不定等次`, en: `${held.words.en}: as a rule no outcome is given` } }
 }
 
-/** Those who were in the unit at the end of the year, or are today while it lasts. @throws DomainError NOT_FOUND, OWN_FILE */
+/**
+ * Builds the sheet for the people in the unit at the end of the year, or today for the current year.
+ * @throws DomainError NOT_FOUND, OWN_FILE
+ */
 async function sheetOf(ctx: Context, office: Node, unitId: string, year: number) {
   const [on = ''] = [dayOf(ctx.now), `${year}-12-31`].toSorted()
   const { people, units, at } = await staffOn(ctx, office, on)
@@ -46,7 +52,7 @@ export async function getSheet(ctx: Context, office: Node, unitId: string, year:
   return { ...sheet, outcomes, caseId, watermark: await exported(ctx, office, 'GRADE', ['CONDUCT'], null) }
 }
 
-/** What is on record for the year stays, and counts towards the cap. */
+/** Validates a submitted sheet. Outcomes already recorded for the year stay unchanged and count towards the cap. */
 export const judgeSheet: Judge = async (ctx, office, answers) => {
   const year = Number(answers['year'])
   if (dayOf(ctx.now) < `${year}-12-01`)

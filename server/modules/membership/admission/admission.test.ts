@@ -1,7 +1,9 @@
 /**
- * 发展党员 from the application to the archive, and its bad luck. Everything is written down today with the days on which it happened, as branches do.
+ * Tests admission (发展党员) from application to archiving, including the failure paths. Every step is entered today with its past date, as
+ * branches do.
  *
- * Seen to fail: with the probation counted from the approval, without the look at who else a title names, and with the projection deaf to members.
+ * These tests fail if probation is counted from the approval date, if a resolution title is not checked for other names, or if the
+ * projection ignores member events.
  */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
@@ -51,7 +53,7 @@ async function staffed(name: string, admin: Person, members: number): Promise<Ad
   return { app: testApp.app, branch: testApp.node(name), committee: testApp.node('甲镇党委'), secretary, recorder, admin }
 }
 
-// Each takes several people through dozens of steps.
+// Each test takes several people through dozens of steps.
 vi.setConfig({ testTimeout: 180_000 })
 
 beforeAll(async () => {
@@ -86,7 +88,7 @@ async function printed({ secretary, branch }: Admitting, admissionId: string, pa
   return readPdf(body as Buffer).text
 }
 
-/** Somebody of the roster who is on their way. */
+/** Adds a candidate to the roster without opening an admission case. */
 async function onRoster({ secretary, branch }: Admitting, more: Partial<BodyIn<typeof putMember>>): Promise<string> {
   const memberId = randomUUID()
   const body = memberBody({ joinedOn: null, fullMemberOn: null, membership: more.stage === 'PROBATIONARY' ? 'NORMAL' : 'NONE', ...more })
@@ -102,7 +104,7 @@ const target = async (where: Admitting, name: string) =>
     targetOn: '2023-03-01',
   })
 
-test('an applicant becomes a full member, sees their own way, and the file is whole', async () => {
+test('an applicant becomes a full member, can see their own progress, and ends with a complete file', async () => {
   const phone = '19800000001'
   const { id, memberId, next } = await apply(beside, '刀玉香', '2022-01-31', numberOfApplicant(), phone)
   expect(next).toMatchObject({ number: 2, by: '乙村党支部', late: true, latest: { day: '2022-02-28' } })
@@ -128,7 +130,7 @@ test('an applicant becomes a full member, sees their own way, and the file is wh
   await take(beside, id, 'spoil', { reason: '写错了姓名' })
   await take(beside, id, 'reissue')
   expect(await refused(beside, id, 'fill', { filledOn: '2023-02-01', postedOn: '2023-01-01' }), 'a notice').toContain('不能比它早')
-  // Wednesday: 2, 3, 6, 7 and 8 February are the five working days.
+  // 1 February is a Wednesday, so the five working days are 2, 3, 6, 7 and 8 February.
   await take(beside, id, 'fill', { filledOn: '2023-02-01', postedOn: '2023-02-01' })
   expect(await printed(beside, id, 'notice')).toContain('2023年2月1日至2023年2月8日')
   expect((await printed(beside, id, 'ballots')).match(/票决单/g)).toHaveLength(3)
@@ -149,7 +151,7 @@ test('an applicant becomes a full member, sees their own way, and the file is wh
   expect(books).toMatchObject({ free: 18, issued: 1, spoilt: 1 })
 })
 
-test('the days that were worked out by hand stand on the page and on paper', async () => {
+test('the printed file shows the dates that the test vectors expect', async () => {
   const says = {
     adult: '，$年满',
     talk: '最迟$。',
@@ -191,7 +193,7 @@ describe('meetings', () => {
   const amissOf = async (id: string) => (await readAdmission(at, id)).meeting?.amiss?.zh
   let ids: string[]
 
-  test('decide one person at a time, by the stricter quorum and with written opinions; namesakes are kept apart', async () => {
+  test('vote on one candidate at a time with the stricter quorum, count written opinions, and distinguish identical names', async () => {
     ids = await ready(['王伟', '王伟', '王伟东'])
     const [first = '', second = '', third = ''] = ids
     await meetOn(at, '2023-03-02', [{ admissionId: third, motion: 'ADMIT', title: '接收王伟东、王伟为预备党员' }])
@@ -222,7 +224,7 @@ describe('meetings', () => {
     expect(await refused(at, third, 'approve', { approvedOn: '2023-04-01' })).toContain('更正以后')
   })
 
-  test('an approval after three months needs a reason, and after six the admission is done again with another book', async () => {
+  test('an approval after three months needs a reason, and after six months the admission is repeated with a new application book', async () => {
     const [first = '', second = ''] = ids
     await goOn(at, first, 17)
     expect(await refused(at, first, 'approve', { approvedOn: '2023-07-01' })).toContain('请写明特殊情况')
@@ -238,7 +240,7 @@ describe('meetings', () => {
     expect((await goOn(at, second, 14)).facts).not.toEqual(facts)
   })
 
-  test('a probation is extended once, by six to twelve months, and can then be cancelled', async () => {
+  test('probation can be extended once, by six to twelve months, and can then be cancelled', async () => {
     const { id: admissionId, memberId, missing } = await probationer(at, '普阿诺', '2022-08-31')
     expect(missing.map(({ zh }) => zh)).toContain('入党志愿书')
     await take(at, admissionId, 'request', { requestedOn: '2023-08-20' })
@@ -248,7 +250,7 @@ describe('meetings', () => {
     expect(await amissOf(admissionId)).toContain('不少于6个月')
     await meetOn(at, '2023-09-01', [{ admissionId, motion: 'EXTEND', months: 6 }])
     expect((await readAdmission(at, admissionId)).resolved?.en).toContain('6 of 6 with a vote were present')
-    // The months are those of the meeting, whatever the committee sends.
+    // The months come from the meeting's resolution. The committee's value is ignored.
     await take(at, admissionId, 'extend', { settledOn: '2023-09-10', months: 12 })
     await take(at, admissionId, 'request', { requestedOn: '2024-02-20' })
     expect((await readAdmission(at, admissionId)).next?.earliest?.day).toBe('2024-02-29')
@@ -260,7 +262,7 @@ describe('meetings', () => {
   })
 })
 
-test('nobody applies in two branches, but whoever has left may apply again; a temporary branch admits nobody', async () => {
+test('a person cannot apply in two branches but can reapply after withdrawing; a temporary branch cannot admit members', async () => {
   const number = numberOfApplicant()
   const { id } = await apply(at, '罗小梅', today, number)
   expect((await beside.secretary.refusal(openCase, opening(beside, '罗小梅', today, number))).detail).toContain('只能在一个支部申请')
@@ -270,7 +272,7 @@ test('nobody applies in two branches, but whoever has left may apply again; a te
   expect((await temporary.secretary.refusal(openCase, opening(temporary, '马永福', today))).detail).toContain('不能发展党员')
 })
 
-test('whoever goes on at their stage does so once the committee has confirmed the days', async () => {
+test('an existing candidate continues at their current stage only after the committee approves the dates', async () => {
   const body = { memberId: await onRoster(beside, { name: '岩捷径', stage: 'ACTIVIST' }), activistOn: '2020-01-01' }
   const asked = { params: { organisationId: beside.branch.id, admissionId: randomUUID() }, body }
   expect(await beside.secretary.refusal(contract.joinAdmission, asked)).toMatchObject({
@@ -282,7 +284,7 @@ test('whoever goes on at their stage does so once the committee has confirmed th
   expect(await printed(beside, id)).toContain('最早2026年1月1日')
 })
 
-test('whoever was disqualified applies again, elsewhere too and not before that day; whoever has died does not', async () => {
+test('a disqualified person can reapply in any branch from the date of disqualification; a deceased person cannot', async () => {
   const ended = async (name: string, kind: 'DISQUALIFIED' | 'DIED', phone: string) => {
     const identityNumber = numberOfApplicant()
     const memberId = await onRoster(at, { name, identityNumber, stage: 'PROBATIONARY', joinedOn: '2023-01-10' })
@@ -314,7 +316,7 @@ test('whoever was disqualified applies again, elsewhere too and not before that 
   expect((await at.secretary.refusal(putStanding, back)).detail, 'one person is not on file twice').toContain('重新申请')
 })
 
-test('a day is corrected with its reason, by the committee once it has relied on it, and never so that a later step was too early', async () => {
+test('a date correction records its reason, needs the committee once it has used the date, and cannot make a later step too early', async () => {
   const { id } = await apply(beside, '岩错日', '2022-03-10')
   const amending = (which: string, day: string) => ({ which, day, reason: '抄错了' })
   expect(await refused(beside, id, 'amend', amending('appliedOn', '1918-06-14'))).toContain('年满18岁')
@@ -334,7 +336,7 @@ test('a day is corrected with its reason, by the committee once it has relied on
   expect(await printed(beside, id)).toMatch(/周丽萍更正.{0,20}2022年5月1日改为2022年5月2日：抄错了.*经乙村党支部2022年5月2日研究/)
 })
 
-test('the papers go along when somebody moves, and when their branch is merged', async () => {
+test('the admission file moves with the candidate on a transfer and on a branch merger', async () => {
   const small = await staffed('丁村党支部', at.admin, 3)
   const { id, memberId } = await goOn(beside, (await apply(beside, '白春兰', '2024-01-10')).id, 4)
   await at.admin.call(transferMember, {
@@ -367,7 +369,7 @@ test('the papers go along when somebody moves, and when their branch is merged',
   expect(await recordOf(at, memberId)).toMatchObject({ stage: 'ACTIVIST' })
 })
 
-test('an activist goes on in another county, with the year they have behind them', async () => {
+test('an activist who transfers to another county keeps their progress', async () => {
   const { memberId } = await goOn(beside, (await apply(beside, '普志强', '2024-01-10')).id, 7)
   const there = testApp.node('丙村党支部')
   const province = await testApp.signIn('ORG_DEPARTMENT', '省委')
@@ -380,7 +382,7 @@ test('an activist goes on in another county, with the year they have behind them
   expect(items).toMatchObject([{ memberId, state: 'ACTIVIST', missing: [] }])
 })
 
-test('a death during the probation ends it, and nobody is reminded any more', async () => {
+test('a death during probation ends the admission and removes its reminders', async () => {
   const { id, memberId } = await probationer(beside, '杨志强', addMonths(today, -12))
   await settleAdmissions(testApp.app)
   expect((await tasksOf(beside.secretary)).join()).toContain('杨志强')
@@ -392,7 +394,7 @@ test('a death during the probation ends it, and nobody is reminded any more', as
   expect((await tasksOf(beside.secretary)).join()).not.toContain('杨志强')
 })
 
-test('nobody decides what they asked, handles their own admission, or names a probationer as a mentor', async () => {
+test('users cannot decide their own request, handle their own admission, or name a probationary member as mentor', async () => {
   const { id, memberId } = await probationer(beside, '张玉珍', addMonths(today, -2))
   const own = await testApp.signIn('RECORDER', beside.branch, { name: '张玉珍', memberId })
   const params = { organisationId: beside.branch.id, caseId: id, entryId: randomUUID() }
@@ -407,7 +409,7 @@ test('nobody decides what they asked, handles their own admission, or names a pr
   await expect(take(beside, asked.id, 'file')).rejects.toThrow('nobody is offered')
 })
 
-test('the quota of the superior is shown and refuses nothing', async () => {
+test('the quota set by the superior is displayed but not enforced', async () => {
   const quota = { params: { organisationId: at.committee.id }, body: { year: Number(today.slice(0, 4)), planned: 1 } }
   expect((await at.admin.refusal(contract.putQuota, quota)).code).toBe('SAME_PERSON')
   await (await testApp.signIn('ORG_DEPARTMENT', '甲县委')).call(contract.putQuota, quota)
@@ -415,7 +417,7 @@ test('the quota of the superior is shown and refuses nothing', async () => {
   expect((await board(beside)).quota).toMatchObject({ planned: 1, admitted: 1, sentence: { zh: expect.stringContaining('计划已用完') } })
 })
 
-test('a post does not open one’s own file, and a recorder sees no identity number', async () => {
+test('an officer cannot read their own admission file, and a recorder cannot reveal the identity number', async () => {
   const { id, memberId } = await probationer(beside, '玉应罕', addMonths(today, -7))
   await take(beside, id, 'observe', { findings: '私心较重。' })
   const own = await testApp.signIn('RECORDER', beside.branch, { name: '玉应罕', memberId })
@@ -425,8 +427,8 @@ test('a post does not open one’s own file, and a recorder sees no identity num
   expect((await beside.secretary.ask(revealCase, asked)).status).toBe(200)
 })
 
-describe('a vote decides nothing', () => {
-  test('about somebody with a longer name whose way has ended', async () => {
+describe('a vote has no effect on an admission', () => {
+  test('when it is about a former candidate whose longer name contains this name', async () => {
     const [short, long] = [await probationer(beside, '岩叫', '2024-01-10'), await probationer(beside, '岩叫罕', '2024-01-10')]
     await meetOn(beside, '2024-06-01', [{ admissionId: long.id, motion: 'CANCEL' }])
     await take(beside, long.id, 'disqualify')
@@ -435,13 +437,13 @@ describe('a vote decides nothing', () => {
     expect((await readAdmission(beside, short.id)).state).toBe('PROBATION')
   })
 
-  test('about something else', async () => {
+  test('when it is about another subject', async () => {
     const { id: admissionId } = await goOn(beside, (await target(beside, '玉波')).id, 12)
     await meetOn(beside, '2024-06-02', [{ admissionId, motion: 'REVIEW', title: '审查玉波的低保申请' }])
     expect((await readAdmission(beside, admissionId)).state).toBe('TRAINED')
   })
 
-  test('once the review was corrected', async () => {
+  test('when the corrected record shows that the review did not pass', async () => {
     const { id: admissionId } = await goOn(beside, (await target(beside, '玉光')).id, 12)
     const { params, agenda } = await meetOn(beside, '2024-06-03', [{ admissionId, motion: 'REVIEW' }])
     const body = { field: 'votes' as const, of: agenda[0]?.id ?? '', new: '1 0 0', reason: '票数抄错了' }

@@ -1,4 +1,4 @@
-/** What a superior hands down: numbered application books, each issued once, and the quota of a year. */
+/** The stock of numbered application books (each is issued once) and the yearly admission quota. A superior allocates both. */
 import type { listAdmissions, putBooks, putQuota } from '#contract/membership/admission'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
 import { superiorsOf, ancestorsOf } from '#modules/directory/organisations'
@@ -14,10 +14,14 @@ const mostAtOnce = 1000
 /** Only a committee approves admissions, so only a committee holds application books. */
 export const approves = ({ kind }: Pick<Node, 'kind'>): boolean => kind.endsWith('_COMMITTEE')
 
-/** Those above an organisation, the nearest first. */
+/** Lists the ancestors of an organisation, nearest first. */
 export const above = async (ctx: Context, { path }: Pick<Node, 'path'>) => ancestorsOf(path, await superiorsOf(ctx, [path])).toReversed()
 
-/** @returns how many of these numbers are in stock afterwards @throws DomainError KIND_NOT_APPLICABLE, INVALID */
+/**
+ * Adds a range of book numbers to a committee's stock, or removes the unissued ones if `kept` is false.
+ * @returns how many books of the range are in stock afterwards
+ * @throws DomainError KIND_NOT_APPLICABLE, INVALID
+ */
 export async function setBooks(ctx: Context, committee: Node, { first, last, kept }: BodyOf<typeof putBooks>): Promise<number> {
   if (!approves(committee))
     throw domainError('KIND_NOT_APPLICABLE', '入党志愿书由党委保管，请选择党委。', 'Committees keep the books; choose a committee.')
@@ -62,7 +66,7 @@ export const stockOf = (ctx: Context, committee: Node): Promise<NonNullable<Boar
       count(spoilt_on)::int as spoilt, min(number) filter (where member_id is null) as next
     from admission.book where organisation_id = ${committee.id}`)
 
-/** Takes a book out of the stock of the committee that acts. @throws DomainError INVALID */
+/** Issues a book to a candidate from the stock of the caller's committee. @throws DomainError INVALID */
 export async function issueBook(ctx: Context, number: string, memberId: string): Promise<void> {
   const { node } = ctx.post
   const issued = await ctx.find(sql`
@@ -85,7 +89,7 @@ export async function issueBook(ctx: Context, number: string, memberId: string):
 export const voidBook = (ctx: Context, memberId: string): Promise<unknown> =>
   ctx.query(sql`update admission.book set spoilt_on = ${dayOf(ctx.now)} where member_id = ${memberId} and spoilt_on is null`)
 
-/** @throws DomainError SAME_PERSON */
+/** Sets the yearly quota of a subordinate organisation. @throws DomainError SAME_PERSON for the caller's own organisation */
 export async function setQuota(ctx: Context, node: Node, { year, planned }: BodyOf<typeof putQuota>): Promise<void> {
   if (node.id === ctx.post.node.id)
     throw domainError('SAME_PERSON', '发展党员计划由上级下达，不能给自己定。', 'A quota is set by a superior, not for oneself.')
@@ -95,10 +99,10 @@ export async function setQuota(ctx: Context, node: Node, { year, planned }: Body
   ctx.happened('admission.quota.set', node, node.id, { data: { year, planned } })
 }
 
-/** They have their book, and are not approved yet. */
+/** States in which the candidate has received an application book but is not approved yet. */
 const underWay = ['PREVIEWED', 'SPOILT', 'FILLED', 'ADMITTED', 'INTERVIEWED']
 
-/** One sum for all who share the quota: nobody is shown who has used how much of it. */
+/** Returns this year's nearest quota with its total usage. Usage per organisation is deliberately not shown. */
 export async function quotaOf(ctx: Context, node: Node): Promise<Board['quota']> {
   const year = Number(dayOf(ctx.now).slice(0, 4))
   const places = [node, ...(await above(ctx, node))]

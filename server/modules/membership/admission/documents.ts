@@ -1,4 +1,7 @@
-/** The papers of an admission, filled from its steps: one of them, or all in the order of the archive behind a cover. Paper is Chinese. */
+/**
+ * Generates the PDFs of an admission from its steps: one document, or the full file in archive order with a cover. The text is Chinese
+ * only.
+ */
 import type { EntryRow, CaseDetail } from '#modules/core/cases'
 import { findNode, findNodes } from '#modules/directory/organisations'
 import { body, type Cell, centred, fileName, fonts, note, PdfDocument, small } from '#modules/portal/papers'
@@ -14,10 +17,10 @@ import { defined, namesIn, type Paper, papersOf, probationOf, said, stagesOf, su
 
 interface File {
   whole: CaseDetail
-  /** With the days as they were corrected. */
+  /** Case entries with date corrections applied. */
   rows: readonly EntryRow[]
   name: string
-  /** With what tells them from a namesake. */
+  /** The name, plus the end of the case number if another candidate has the same name. */
   called: string
   branch: string
   committee: string
@@ -25,7 +28,7 @@ interface File {
   voters: number
 }
 
-/** An entry, with what was known by then and the organisations that acted. */
+/** The answers and the acting organisations as of one case entry. */
 interface Then {
   name: string
   branch: string
@@ -46,7 +49,7 @@ const oath =
   '我志愿加入中国共产党，拥护党的纲领，遵守党的章程，履行党员义务，执行党的决定，严守党的纪律，保守党的秘密，对党忠诚，积极工作，为共产主义奋斗终身，随时准备为党和人民牺牲一切，永不叛党。'
 
 interface Form {
-  /** The steps whose entries it tells, each in rows of its own. */
+  /** The steps whose entries the form prints. Each entry gets its own rows. */
   steps: readonly string[]
   rows: (then: Then, step: string) => readonly (readonly [string, string])[]
   signed: readonly string[]
@@ -71,7 +74,7 @@ const examinations = (step: string, on: string, helpers: readonly string[]): For
   signed: ['考察人签名', '支部书记签名'],
 })
 
-/** What the platform writes. */
+/** Templates of the documents that the platform generates. */
 const forms: Partial<Record<Paper, Form>> = {
   talk: {
     steps: ['talk', 'correct'],
@@ -174,14 +177,14 @@ const forms: Partial<Record<Paper, Form>> = {
   },
 }
 
-/** Of these the file keeps every entry; of the others the last, which took the place of those before. */
+/** These documents print every entry. The others print only the last entry, which supersedes earlier ones. */
 const repeated: readonly Paper[] = ['examination', 'observation', 'decision', 'settlement']
 
 function thenOf(file: File, entry: EntryRow, places: ReadonlyMap<string, string>): Then {
   const [{ rows }, { county }] = [file, file.whole]
   const before = rows.slice(0, rows.indexOf(entry) + 1)
   const answers = answersAfter(before)
-  // A step that was taken before a move was taken by the organisations of that time.
+  // A step taken before a transfer shows the organisations of that time.
   const left = rows.slice(before.length).find(({ step }) => step === 'arrive')
   return {
     name: file.name,
@@ -244,7 +247,7 @@ function writeNotice(sheet: PdfDocument, { whole, called, branch, committee, per
   sheet.closing(branch, day('postedOn'))
 }
 
-/** One for each who has a vote, to be cut apart; no number and no name of a voter. */
+/** Writes one ballot per voter, to be cut apart. Ballots have no serial number and no voter name. */
 function writeBallots(sheet: PdfDocument, { whole, called, branch, voters }: File): void {
   const what = wayOf(whole).state === 'FILLED' ? '接收预备党员' : '预备党员转正'
   for (let n = 0; n < Math.max(1, voters); n += 1) {
@@ -303,7 +306,12 @@ function writeCourse(sheet: PdfDocument, { whole, person }: File, today: string)
   for (const { zh } of [...adult, ...sumsOf(way)]) sheet.paragraph(zh, note, 0)
 }
 
-/** Reads what the paper says. @param wanted one paper; without, the whole file @returns what writes it @throws DomainError NOT_FOUND */
+/**
+ * Loads the data for an admission PDF.
+ * @param wanted the document to print, or undefined for the full file
+ * @returns a function that renders the PDF
+ * @throws DomainError NOT_FOUND
+ */
 export async function fileOf(ctx: Context, whole: CaseDetail, wanted: string | undefined) {
   const [way, today, { memberId, name: applied }] = [wayOf(whole), dayOf(ctx.now), candidateOf(whole)]
   const printed = papersOf(way, today).filter((paper) => paper.printed)

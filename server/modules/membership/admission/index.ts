@@ -1,4 +1,6 @@
-/** Admission 发展党员: what the 25 steps (procedures/membership/admission.ts) check, count, print and do to the record of a person. */
+/**
+ * Admission (发展党员): validation, deadlines, documents and member record updates for the 25 steps in procedures/membership/admission.ts.
+ */
 import { caseStepsHook } from '#modules/core/cases'
 import { followingMoves } from '#modules/directory/organisations'
 import type { Module } from '#platform'

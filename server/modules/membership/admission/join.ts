@@ -1,4 +1,7 @@
-/** Somebody who was on their way before the platform goes on at their stage. Only the days that the record lacks are asked for, and the superior confirms them. */
+/**
+ * Continues an admission that began before the platform was used. The branch enters only the dates missing from the member record, and the
+ * superior approves them.
+ */
 import { randomUUID } from 'node:crypto'
 import { openWithPast } from '#modules/core/cases'
 import { joinAdmission } from '#contract/membership/admission'
@@ -24,10 +27,10 @@ import { defined, said } from './progress.ts'
 
 type Body = BodyOf<typeof joinAdmission>
 
-/** SQL: is the member `m` on their way by the roster? */
+/** SQL condition: the roster shows member `m` as a candidate whose admission is not finished. */
 export const isOnTheWay = sql<boolean>`m.stage in ('APPLICANT', 'ACTIVIST', 'DEVELOPMENT_TARGET', 'PROBATIONARY') and m.membership in ('NONE', 'NORMAL')`
 
-/** What is known of the steps behind them. @throws DomainError INVALID, DATES_DISAGREE */
+/** Validates the dates of the completed steps and returns them as case answers. @throws DomainError INVALID, DATES_DISAGREE */
 function pastOf({ stage, bornOn, joinedOn }: OnFile, body: Body, county: string, today: string): Answers {
   const dayOfStage = (key: 'appliedOn' | 'activistOn' | 'targetOn') => {
     const day = body[key]
@@ -56,7 +59,9 @@ function pastOf({ stage, bornOn, joinedOn }: OnFile, body: Body, county: string,
   return { activistOn, targetOn }
 }
 
-/** Stage and days take the place of steps that the committee would have taken. @throws DomainError AGREEMENT_NEEDED */
+/**
+ * Requires approval, because the stage and dates replace steps that the committee would have taken. @throws DomainError AGREEMENT_NEEDED
+ */
 async function mustBeConfirmed(ctx: Context, services: Services, branch: Node, id: string, body: Body, file: OnFile) {
   const past = pastOf(file, body, branch.county, dayOf(ctx.now))
   const days = Object.entries(defined.forms['joined'] ?? {}).filter(([key]) => said(past, key) !== '')
@@ -78,7 +83,10 @@ async function mustBeConfirmed(ctx: Context, services: Services, branch: Node, i
   })
 }
 
-/** The same again changes nothing. @throws DomainError NOT_FOUND, ID_TAKEN, WRONG_STATE, SAME_PERSON, KIND_NOT_APPLICABLE, DATES_DISAGREE, AGREEMENT_NEEDED */
+/**
+ * Opens a case for a candidate who is already on the roster. Idempotent.
+ * @throws DomainError NOT_FOUND, ID_TAKEN, WRONG_STATE, SAME_PERSON, KIND_NOT_APPLICABLE, DATES_DISAGREE, AGREEMENT_NEEDED
+ */
 export async function join(ctx: Context, services: Services, branch: Node, id: string, body: Body): Promise<void> {
   const { memberId } = body
   mustAdmit(branch)
@@ -103,7 +111,7 @@ export async function join(ctx: Context, services: Services, branch: Node, id: s
   ctx.audit({ operation: 'cases.openCase', county: branch.county, subjectId: id, rows: 1 })
 }
 
-/** Opens their case at the stage that the roster gives. @param by who writes it down */
+/** Opens the candidate's case at the stage shown on the roster. @param by the account that records it */
 export async function goOn(
   ctx: Context,
   services: Services,

@@ -1,4 +1,7 @@
-/** The 25 steps as they stand for one person: which comes next, between which days, and which papers are there. Read from the answers of the case alone. */
+/**
+ * A candidate's progress through the 25 steps: the next step, its allowed dates, and the documents on file. Computed only from the case's
+ * answers.
+ */
 import type { z } from 'zod'
 import type { Admission } from '#contract/membership/admission'
 import { type Answers, isMember } from '#procedures'
@@ -39,14 +42,14 @@ const found = findProcedure('admission')
 if (found === undefined) throw new Error('admission is not defined')
 export const defined = found
 
-/** An answer that is a day or a text; empty while it is not given. */
+/** Returns a date or text answer, or an empty string if it is missing. */
 export const said = (answers: Answers, key: string): string => (typeof answers[key] === 'string' ? answers[key] : '')
 
-/** The members named in these answers: 李阿普、白云芬. */
+/** Joins the names of the members in these answers, for example 李阿普、白云芬. */
 export const namesIn = (answers: Answers, ...keys: string[]): string =>
   keys.flatMap((key) => [answers[key]].filter(isMember).map(({ name }) => name)).join('、')
 
-/** Source: rule DEV-STEPS. Each step with the answer that holds its day. */
+/** The stages and their steps, each with the key of the answer that holds its date. Source: rule DEV-STEPS. */
 const stages: readonly (readonly [LocalizedText, ...(readonly [zh: string, en: string, day?: string])[]])[] = [
   [say('申请入党', 'Applying'), ['递交入党申请书', 'Application', 'appliedOn'], ['党组织派人谈话', 'Talk', 'talkedOn']],
   [
@@ -87,7 +90,7 @@ const stages: readonly (readonly [LocalizedText, ...(readonly [zh: string, en: s
 ]
 const numbered = stages.flatMap(([, ...steps]) => steps)
 
-/** The step of the definition that each state waits for, and its number among the 25. */
+/** For each state, the next procedure step and its number among the 25. */
 const awaited: Readonly<Record<string, readonly [step: string, number: number]>> = {
   APPLIED: ['talk', 2],
   TALKED: ['choose', 3],
@@ -116,7 +119,7 @@ const awaited: Readonly<Record<string, readonly [step: string, number: number]>>
   FULL: ['archive', 25],
 }
 
-/** The last day of the probation, as it was extended. */
+/** Calculates the last day of probation, including any extension. */
 export function probationOf({ answers, county }: Pick<Way, 'answers' | 'county'>): Reckoned {
   const [admittedOn, until] = [said(answers, 'admittedOn'), said(answers, 'extendedUntil')]
   if (until === '') return probationEnds(admittedOn, county)
@@ -128,7 +131,7 @@ export function probationOf({ answers, county }: Pick<Way, 'answers' | 'county'>
   }
 }
 
-/** The days that a step cannot come before. */
+/** For each step, the date answers that it must not precede. */
 const comesAfter: Readonly<Record<string, readonly string[]>> = {
   talk: ['appliedOn'],
   correct: ['appliedOn'],
@@ -158,7 +161,7 @@ const comesAfter: Readonly<Record<string, readonly string[]>> = {
   leave: ['appliedOn'],
 }
 
-/** The first day on which a step can have happened; null where any will do. */
+/** Calculates the earliest allowed date of a step. Returns null if there is no limit. */
 export function earliestOf(step: string, way: Pick<Way, 'answers' | 'county'>): Reckoned | null {
   const { answers, county } = way
   const before = (comesAfter[step] ?? []).flatMap((key): Reckoned[] => {
@@ -176,7 +179,7 @@ export function earliestOf(step: string, way: Pick<Way, 'answers' | 'county'>): 
   return last === undefined ? null : { day: last.day, sentence: last.sentence }
 }
 
-/** The last day that the regulations give; null where they give none. */
+/** Calculates the deadline that the regulations set for a step. Returns null if they set none. */
 function latestOf(number: number, { answers, county }: Way): Reckoned | null {
   if (number === 2) return talkBy(said(answers, 'appliedOn'), county)
   if (number === 16 || number === 17) return approvalBy(said(answers, 'admittedOn'), county)
@@ -190,11 +193,11 @@ interface Next {
   isCommittees: boolean
   earliest: Reckoned | null
   latest: Reckoned | null
-  /** Where no time runs: from when the branch is reminded. */
+  /** For a step without a running time limit, the date from which the branch is reminded. */
   askOn: string | null
 }
 
-/** What comes next; null once it has ended. A half-yearly examination comes first while it is due. */
+/** Returns the next step, or null if the admission has ended. A half-yearly examination that is due comes first. */
 export function nextOf(way: Way, today: string): Next | null {
   const { state, answers, county } = way
   const next = (step: string, number: number, askOn: string | null = null, earliest = earliestOf(step, way)): Next => {
@@ -218,7 +221,7 @@ export function nextOf(way: Way, today: string): Next | null {
   return { ...next(step, number, askOn, null), latest: ends }
 }
 
-/** While they are examined: the day that the person is waiting for. */
+/** Describes the next milestone during examinations (steps 6 and 21): one year as an activist, or the end of probation. */
 export function aheadOf(number: number, way: Way): LocalizedText | null {
   if (number !== 6 && number !== 21) return null
   const { zh, en } = dated((number === 6 ? targetFrom(said(way.answers, 'activistOn'), way.county) : probationOf(way)).day)
@@ -227,7 +230,7 @@ export function aheadOf(number: number, way: Way): LocalizedText | null {
     : say(`预备期满：${zh}`, `The probation ends on ${en}`)
 }
 
-/** The number of the first step that is not done. Of a way that broke off, that is told by the days on record. */
+/** Returns the number of the first unfinished step. For an admission that ended early, it is derived from the recorded dates. */
 function reached(way: Way, today: string): number {
   const last = numbered.findLastIndex(([, , key = '']) => said(way.answers, key) !== '')
   return nextOf(way, today)?.number ?? last + 2
@@ -246,7 +249,7 @@ export function stagesOf(way: Way, today: string): Shown['stages'] {
   }))
 }
 
-/** For each paper of the file the number of its step, and the answer by which it is known to be there. */
+/** For each document, its step number and the answer whose presence shows that the document exists. */
 const papers = {
   application: [1, 'appliedOn'],
   talk: [2, 'talkedOn'],
@@ -271,10 +274,10 @@ const papers = {
 
 export type Paper = keyof typeof papers
 
-/** These are in somebody's own hand, or sealed: they stand in the contents, and are put into the file by hand. */
+/** Handwritten or sealed documents. The table of contents lists them, but the originals are added to the file manually. */
 const originals: readonly Paper[] = ['application', 'vetting', 'training', 'book', 'request']
 
-/** Those that are or should be there by now, and the one that comes next, in the order of the archive. */
+/** Lists the documents that exist or should exist by now, plus the next one, in archive order. */
 export function papersOf(way: Way, today: string): (Shown['papers'][number] & { paper: Paper })[] {
   const { answers, state } = way
   const here = reached(way, today)
@@ -283,7 +286,7 @@ export function papersOf(way: Way, today: string): (Shown['papers'][number] & { 
   return Object.entries(papers).flatMap(([name, [number, key]]) => {
     const paper = name as Paper
     const isThere = answers[key] !== undefined && (number < here || number === 6 || number === 21 || (wasExtended && number > 21))
-    // Whoever is disqualified on the way has not come to the steps before the meeting.
+    // A member who is disqualified during probation may never have reached steps 20 to 22.
     const isSkipped = answers['motion'] === 'CANCEL' && number >= 20 && number <= 22 && here > 23
     if (!isThere && (isSkipped || number > here || (number === here && !(state in awaited)))) return []
     const stands = isThere ? 'THERE' : held.includes(paper) ? 'ON_PAPER' : number < here ? 'MISSING' : 'NEXT'
@@ -298,7 +301,7 @@ export function papersOf(way: Way, today: string): (Shown['papers'][number] & { 
   })
 }
 
-/** What is printed to be used before a general meeting. */
+/** Lists the documents to print before a general meeting: the public notice and the ballots. */
 export const toUse = ({ state, answers }: Way) =>
   state !== 'FILLED' && state !== 'REQUESTED'
     ? []
@@ -310,7 +313,7 @@ export const toUse = ({ state, answers }: Way) =>
 export const missingIn = (way: Way, today: string): LocalizedText[] =>
   papersOf(way, today).flatMap(({ words, stands }) => (stands === 'MISSING' ? [words] : []))
 
-/** Every day that follows from those on record, with its sum. */
+/** Lists every date derived from the recorded dates, each as a sentence that explains the calculation. */
 export function sumsOf(way: Way): LocalizedText[] {
   const { answers, county } = way
   const from = (key: string, reckon: (day: string, at: string) => { sentence: LocalizedText }) =>

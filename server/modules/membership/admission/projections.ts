@@ -1,4 +1,4 @@
-/** An admission follows what happens elsewhere: a meeting is confirmed, the person moves or dies, the branch is merged. */
+/** Updates admissions after events in other modules: a meeting is confirmed, the candidate transfers or dies, or the branch is merged. */
 import { randomUUID } from 'node:crypto'
 import { moveByItself, openWithPast, readCaseDetail, type CaseDetail } from '#modules/core/cases'
 import { findNode } from '#modules/directory/organisations'
@@ -8,7 +8,10 @@ import { candidateOf, findOnFile, type OnFile, rowsWhere, wayOf } from './rows.t
 import { outcomeOf, statesOfMeetings } from './votes.ts'
 import { nextOf } from './progress.ts'
 
-/** A job for each, since only jobs can open a case. The steps before a meeting may be written down after it, so a step is a reason to look too. */
+/**
+ * Queues one job per affected admission, because a job can open a case and a projection cannot. Case steps also trigger it, because the
+ * steps before a meeting may be entered after the meeting.
+ */
 export const followOthers: Projection = {
   name: 'admission.follow',
   listens: [
@@ -32,21 +35,21 @@ export const followOthers: Projection = {
     )
     for (const { county, id } of rows) await addJob(ctx, 'admission.follow', { county, id }, { key: `admission.follow ${id}` })
   },
-  // What has followed stays.
+  // A rebuild does not undo steps that were already taken.
   async reset() {},
   refills: true,
 }
 
-/** Has the record gone another way than this case: out of the file, or into a membership that it did not give? */
+/** Checks whether the member record no longer matches the case: the person has left, or has a membership that this case did not grant. */
 function hasParted(whole: CaseDetail, { stage, membership }: OnFile, today: string): boolean {
   const number = nextOf(wayOf(whole), today)?.number ?? 0
-  // The file of a full member is archived, whatever becomes of them.
+  // A full member's file is archived even if their status changes later.
   if (number === 25) return false
   if (stage === 'FORMER' || stage === 'FULL' || membership === 'TERMINATED') return true
   return (stage === 'PROBATIONARY') !== number > 17
 }
 
-/** The old branch keeps its case, closed; the new one has one with every step of it. */
+/** Closes the case at the old branch and opens a copy with all its steps at the new branch. */
 async function moveAlong(ctx: Context, services: Services, whole: CaseDetail, branchId: string): Promise<void> {
   const organisation = await findNode(ctx, branchId)
   await moveByItself(ctx, services, whole, 'moveOn')
@@ -57,7 +60,7 @@ async function moveAlong(ctx: Context, services: Services, whole: CaseDetail, br
   await openWithPast(ctx, services, { id: randomUUID(), organisation, procedure: 'admission', rows })
 }
 
-/** Looks at how things stand, whatever the reason was; so it may be done any number of times. */
+/** Reconciles an admission with the current member record and resolutions. Idempotent, because it reads state rather than the event. */
 export const follow = (services: Services): Job => ({
   name: 'admission.follow',
   async work(ctx, { county, id }) {

@@ -1,4 +1,4 @@
-/** The page of a branch, the way of one person, their own view of it, and what has fallen due. */
+/** Admission queries: an organisation's list, one admission in detail, the candidate's own view, and due tasks. */
 import type { z } from 'zod'
 import { listedIn, present, readAt, readShown, readCaseDetail, type CaseDetail } from '#modules/core/cases'
 import type { Admission, AdmissionRow, getMyAdmission, listAdmissions } from '#contract/membership/admission'
@@ -28,7 +28,7 @@ async function withAnswers(ctx: Context, keys: Keys, rows: readonly Row[]): Prom
   return rows.flatMap((row) => (answers.has(row.id) ? [{ ...row, answers: answers.get(row.id) ?? {} }] : []))
 }
 
-/** Where the regulations give no last day, that of the platform is told as such. */
+/** Labels a deadline as the platform's suggestion, for steps where the regulations set none. */
 const proposed = (day: string) => ({
   day,
   sentence: say(
@@ -83,7 +83,7 @@ export async function list(ctx: Context, keys: Keys, node: Node, ended: boolean)
   const due = sql`coalesce(ask_on, (select k.due_on from cases.case k where k.county = w.county and k.id = w.id))`
   const which = ended ? sql`closed_on is not null order by closed_on desc` : sql`closed_on is null order by ${due}`
   const rows = await rowsWhere(ctx, sql`${isWithin(node)} and ${which}, id limit ${mostListed + 1}`)
-  // Whoever begins it for a branch below could not approve it afterwards.
+  // Only the branch itself starts an admission. A superior who started it could not approve it later.
   const begins = admits(node) && node.id === ctx.post.node.id
   const mayJoin = begins && !ended && holds(ctx.post.role, 'write:member')
   return {
@@ -100,7 +100,7 @@ export async function list(ctx: Context, keys: Keys, node: Node, ended: boolean)
   }
 }
 
-/** An admission at this organisation or below. Nobody reads their own file. @throws DomainError NOT_FOUND */
+/** Loads an admission at this organisation or below. Callers cannot read their own file. @throws DomainError NOT_FOUND */
 export async function readWithin(ctx: Context, keys: Keys, node: Node, caseId: string): Promise<CaseDetail> {
   const isIt = sql`k.id = ${caseId} and exists (
     select from admission.way w where w.county = k.county and w.id = k.id and ${isWithin(node)} and w.member_id is distinct from ${ctx.account.subjectId})`
@@ -114,7 +114,7 @@ const rowOf = (whole: CaseDetail): Listed => ({
   organisationId: whole.organisationId ?? '',
 })
 
-/** Nothing is asked that is known: days are today, whoever writes did it, mentors introduce, and the next book is the next in stock. */
+/** Returns form defaults: today for dates, the caller as the acting person, the mentors as introducers, and the next book in stock. */
 async function knownTo(ctx: Context, step: string, { answers }: Way, asked: readonly string[]): Promise<Answers> {
   const { form = '', again } = defined.steps[step] ?? {}
   const days = Object.entries(defined.forms[form] ?? {}).filter(([, { type, optional }]) => type === 'day' && optional !== true)
@@ -134,7 +134,10 @@ async function knownTo(ctx: Context, step: string, { answers }: Way, asked: read
   return Object.fromEntries(asked.flatMap((key) => (known[key] === undefined || known[key] === null ? [] : [[key, known[key]]])))
 }
 
-/** The steps that the caller may take from their post, each with the questions that are left. @param decided what a meeting has resolved and has not followed yet */
+/**
+ * Lists the steps that the caller's post may take, each with the form fields still to fill in.
+ * @param decided a step that a meeting has decided but that has not been applied yet
+ */
 async function actsIn(ctx: Context, keys: Keys, whole: CaseDetail, decided: string | undefined): Promise<Shown['acts']> {
   const [way, today] = [wayOf(whole), dayOf(ctx.now)]
   const mine = await readAt(ctx, keys, ctx.post.node, whole.id).catch((error: unknown) => {
@@ -207,7 +210,7 @@ export async function get(ctx: Context, keys: Keys, whole: CaseDetail): Promise<
   }
 }
 
-/** The caller's way that runs, else the last. @param which SQL: what else holds of `w` */
+/** Finds the caller's open admission, or else their most recent one. @param which an extra SQL condition on `w` */
 async function findOwn(ctx: Context, keys: Keys, which: RawBuilder<unknown> = sql`true`): Promise<CaseDetail | undefined> {
   const [row] = await rowsWhere(
     ctx,
@@ -228,7 +231,10 @@ export async function getOwn(ctx: Context, keys: Keys): Promise<ReturnsOf<typeof
 
 const mostTasks = 12
 
-/** Where no time runs the engine waits for nobody: here the branch is reminded once the day has come, and so is whoever has to write a request. */
+/**
+ * Lists reminders for the branch, and for a probationary member who must request full membership. The case engine creates no tasks for
+ * these steps, because they have no time limit.
+ */
 export const tasksOf: TasksOf = async (ctx, keys) => {
   const { post, account } = ctx.caller
   const today = dayOf(ctx.now)

@@ -21,7 +21,7 @@ export const routes = (services: Services): RouteHandler[] => [
     return get(ctx, services, await readWithin(ctx, services, node, params.admissionId))
   }),
   handle(contract.putOnAgenda, async (ctx, { node, params, body }) => {
-    // The leader of a group plans meetings too, and reads no admission.
+    // A group leader can also plan meetings but must not read admissions.
     if (!holds(ctx.post.role, 'read:member')) throw new DomainError('NOT_FOUND')
     const whole = await readWithin(ctx, services, node, params.admissionId)
     if (whole.organisationId !== node.id) throw new DomainError('NOT_FOUND')

@@ -1,4 +1,4 @@
-/** The row of an admission, and the record of its person. */
+/** Reads `admission.way` rows and the candidate's member record. */
 import type { CaseDetail } from '#modules/core/cases'
 import { domainError, type Context, type Node, type RawBuilder, Scope, sql } from '#platform'
 import { isMember, type Member, stateOf } from '#procedures'
@@ -12,11 +12,11 @@ export interface Row {
   state: string
 }
 
-/** @param which SQL: a condition on `admission.way w`, and its order */
+/** Selects admission rows. @param which an SQL condition on `admission.way w`, optionally followed by an order */
 export const rowsWhere = (ctx: Context, which: RawBuilder<unknown>): Promise<Row[]> =>
   ctx.query(sql<Row>`select county, id, member_id, organisation_id, state from admission.way w where ${which}`)
 
-/** SQL: is `w` of this organisation or of one below? */
+/** SQL condition: `w` belongs to this organisation or one below it. */
 export const isWithin = ({ path }: Pick<Node, 'path'>): RawBuilder<boolean> => new Scope(path).covers(sql`w.path`)
 
 export const wayOf = ({ life, county }: Pick<CaseDetail, 'life' | 'county'>): Way => ({
@@ -25,10 +25,10 @@ export const wayOf = ({ life, county }: Pick<CaseDetail, 'life' | 'county'>): Wa
   county,
 })
 
-/** @throws Error on a case that this module did not open */
+/** Returns the candidate of an admission case. @throws Error if this module did not open the case */
 export function candidateOf({ life }: Pick<CaseDetail, 'life'>): Member {
   const { candidate } = life.answers
-  if (!isMember(candidate)) throw new Error('an admission without its person')
+  if (!isMember(candidate)) throw new Error('the admission case has no candidate')
   return candidate
 }
 
@@ -45,7 +45,7 @@ export interface OnFile {
   joinedOn: string | null
 }
 
-/** Undefined once they have left the caller's scope. */
+/** Finds the candidate's member record. Returns undefined if it is no longer in the caller's scope. */
 export const findOnFile = (ctx: Context, memberId: string): Promise<OnFile | undefined> =>
   ctx.find(sql<OnFile>`
     select name, organisation_id, stage, membership, gender, born_on, ethnicity, education, work, joined_on from members.member where id = ${memberId}`)
@@ -53,7 +53,7 @@ export const findOnFile = (ctx: Context, memberId: string): Promise<OnFile | und
 /** Temporary branches and branches of floating members cannot admit members. */
 export const admits = ({ kind, ended }: Node): boolean => !ended && (kind === 'BRANCH' || kind === 'JOINT_BRANCH')
 
-/** @throws DomainError KIND_NOT_APPLICABLE */
+/** @throws DomainError KIND_NOT_APPLICABLE if the branch cannot admit members */
 export function mustAdmit(branch: Node): void {
   if (admits(branch)) return
   throw domainError(

@@ -1,4 +1,4 @@
-/** The day of a step stands in order with the others: when it is written down, and when it is corrected. */
+/** Checks that step dates are in a valid order, both when a date is entered and when it is corrected. */
 import type { EntryRow, CaseDetail } from '#modules/core/cases'
 import { domainError, validationError } from '#platform'
 import { type Answers, latestOf } from '#procedures'
@@ -10,13 +10,13 @@ type Row = Pick<EntryRow, 'step' | 'side' | 'answers'>
 const formOf = (step: string) => defined.forms[defined.steps[step]?.form ?? ''] ?? {}
 export const answersAfter = (rows: readonly Row[]): Answers => latestOf(rows.map(({ step, answers }) => ({ form: formOf(step), answers })))
 
-/** @throws DomainError DATES_DISAGREE when they were not of age on that day */
+/** @throws DomainError DATES_DISAGREE if the candidate was under age on that day */
 export function mustBeAdult(bornOn: string, day: string, county: string, path: string): void {
   const { day: from, sentence } = adultFrom(bornOn, { on: day, at: county })
   if (day < from) throw validationError('DATES_DISAGREE', path, sentence.zh, sentence.en)
 }
 
-/** Which answer of a step is too early or too late. @param way as it stood before the step */
+/** Finds the answer of a step whose date is too early or too late. `way` is the admission as it was before the step. */
 export function outOfTime(step: string, way: Omit<Way, 'state'>, answers: Answers): { key: string; sentence: LocalizedText } | undefined {
   if (step === 'join' && said(answers, 'targetOn') !== '') {
     const { day, sentence } = targetFrom(said(answers, 'activistOn'), way.county)
@@ -39,7 +39,7 @@ export const isCorrection = (step: string): boolean => step === 'amend' || step 
 const givenAt = (rows: readonly Row[], key: string): number =>
   rows.findLastIndex(({ step, answers }) => !isCorrection(step) && answers[key] !== undefined)
 
-/** The steps as they should have been written down: each corrected day in its place, and the corrections left out. */
+/** Applies each date correction to its original entry and removes the correction entries. */
 export function asCorrected<R extends Row>(rows: readonly R[]): R[] {
   return rows.reduce((kept: R[], row) => {
     if (!isCorrection(row.step)) return [...kept, row]
@@ -49,14 +49,14 @@ export function asCorrected<R extends Row>(rows: readonly R[]): R[] {
   }, [])
 }
 
-/** The days on record that this step can correct: the branch only its own, and until the committee has relied on them. */
+/** Lists the recorded dates that this step can correct. A branch can correct only its own dates, and only until the committee next acts. */
 export function correctable({ rows, life }: CaseDetail, step: string): Record<string, LocalizedText> {
   const isOwn = (at: number) => rows[at]?.side === 'branch' && rows.slice(at).every(({ side }) => side !== 'committee')
   const all = Object.entries(formOf(step)['which']?.options ?? {})
   return Object.fromEntries(all.filter(([key]) => key in life.answers && (step === 'rectify' || isOwn(givenAt(rows, key)))))
 }
 
-/** Every step from the corrected one on is judged again. @throws DomainError WRONG_STATE, DATES_DISAGREE */
+/** Validates every step from the corrected one onwards with the new date. @throws DomainError WRONG_STATE, DATES_DISAGREE */
 export function mustBearCorrection(whole: CaseDetail, step: string, answers: Answers): void {
   const key = said(answers, 'which')
   if (!(key in whole.life.answers))

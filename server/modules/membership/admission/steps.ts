@@ -1,4 +1,4 @@
-/** What is checked before a step of an admission, and what it does to the record of the person. */
+/** Step hooks of an admission: validation before each step, and updates to the member record after it. */
 import { type StepHooks, type EntryRow, letLook, type CaseDetail } from '#modules/core/cases'
 import {
   changeStanding,
@@ -20,7 +20,7 @@ import { admits, candidateOf, findOnFile, mustAdmit, wayOf } from './rows.ts'
 import { extensionAmiss, mustStillHold, outcomeOf } from './votes.ts'
 import { defined, missingIn, nextOf, probationOf, said } from './progress.ts'
 
-/** @throws DomainError DATES_DISAGREE when a former membership had not ended by that day */
+/** @throws DomainError DATES_DISAGREE if an earlier membership had not ended by that day */
 function mustComeAfter(formerUntil: string, day: string, path: string): void {
   if (day >= formerUntil) return
   const { zh, en } = dated(formerUntil)
@@ -64,7 +64,10 @@ const opens: StepHooks['opens'] = async (ctx, services, { organisation: branch }
   }
 }
 
-/** @throws DomainError SAME_PERSON, NOT_ALLOWED, WRONG_STATE, KIND_NOT_APPLICABLE unless the caller may act for this person here and now */
+/**
+ * Checks that the caller may take this step for this candidate now.
+ * @throws DomainError SAME_PERSON, NOT_ALLOWED, WRONG_STATE, KIND_NOT_APPLICABLE
+ */
 async function mustBeTheirs(ctx: Context, whole: CaseDetail, step: string): Promise<void> {
   const { memberId } = candidateOf(whole)
   if (ctx.account.subjectId === memberId)
@@ -75,7 +78,7 @@ async function mustBeTheirs(ctx: Context, whole: CaseDetail, step: string): Prom
       '这一步由党委办理，党总支不能审批党员。',
       'This step is for the committee; a general branch approves nobody.',
     )
-  // The file of a full member is archived, whatever has become of them.
+  // A full member's file is archived even if their status changes later.
   if (wayOf(whole).state === 'FULL') return
   const file = await findOnFile(ctx, memberId)
   if (file?.organisationId !== whole.organisationId || !['NONE', 'NORMAL'].includes(file.membership))
@@ -88,7 +91,7 @@ async function mustBeTheirs(ctx: Context, whole: CaseDetail, step: string): Prom
   if (branch !== undefined && step !== 'leave') mustAdmit(branch)
 }
 
-/** Mentors and introducers are full members with their rights, and two are two. @throws DomainError INVALID */
+/** Checks that mentors and introducers are full members with voting rights, and that none is named twice. @throws DomainError INVALID */
 async function mustBeFull(ctx: Context, whole: CaseDetail, answers: Answers): Promise<void> {
   const named = membersIn(answers)
   const branch = named.length === 0 ? undefined : await findNode(ctx, whole.organisationId ?? '')
@@ -122,7 +125,7 @@ const ofMeeting: Bring = async (ctx, whole) => {
   return { ...answers, motion, decidedOn: heldOn, dueOn: settlementBy(heldOn, whole.county).day }
 }
 
-/** An examination that comes late stands for those that were missed. */
+/** Counts an examination. A late examination also counts for the missed ones. */
 const counting =
   (key: string, since: string, on: string): Bring =>
   (_ctx, { life, county }, answers) => ({
@@ -146,7 +149,7 @@ function discussBy(whole: CaseDetail, requestedOn: string): string {
   return addMonths(from, months)
 }
 
-/** The entry brings the day anew, with the time that runs from it; the one that was wrong stays in the file. */
+/** Validates a date correction and returns the new date and deadline. The wrong date stays in the file. */
 const correcting =
   (step: string): Bring =>
   async (ctx, whole, answers) => {
@@ -220,8 +223,8 @@ async function brings(ctx: Context, whole: CaseDetail, step: string, answers: An
 }
 
 /**
- * The effect of a step on the member record. Membership starts at the admission meeting and full membership at the end of probation,
- * regardless of the approval date.
+ * Applies a step to the member record. Membership starts at the admission meeting and full membership at the end of probation, regardless
+ * of the approval date.
  */
 async function carryOut(ctx: Context, services: Services, whole: CaseDetail, { step, answers }: EntryRow): Promise<void> {
   const { county, number, life } = whole
@@ -238,7 +241,7 @@ async function carryOut(ctx: Context, services: Services, whole: CaseDetail, { s
   const [which, day] = [said(answers, 'which'), said(answers, 'day')]
   if (which === 'activistOn') await correctStageEnd(ctx, county, memberId, 'APPLICANT', day)
   if (which === 'targetOn') await correctStageEnd(ctx, county, memberId, 'ACTIVIST', day)
-  // Whoever has moved since is in this branch from their move.
+  // A candidate who has transferred belongs to this branch from the transfer date, not the application date.
   if (which === 'appliedOn' && !('formerBranch' in life.answers)) await isHereSince(ctx, county, memberId, whole.organisationId ?? '', day)
   if (step === 'approve') {
     await linkAccount(ctx, county, memberId)
@@ -262,7 +265,7 @@ async function moved(ctx: Context, services: Services, whole: CaseDetail, added:
     values (${county}, ${id}, ${candidateOf(whole).memberId}, ${organisationId}, ${offices.get('branch')?.path}, ${way.state},
       ${nextOf(way, dayOf(ctx.now))?.askOn ?? null}, ${closedOn})
     on conflict (county, id) do update set state = excluded.state, ask_on = excluded.ask_on, closed_on = excluded.closed_on`)
-  // Days that came with the person are the committee's to correct, before it has had a turn.
+  // The committee corrects dates that came with the candidate, so it needs access before its first step.
   const committee = offices.get('committee')
   if (added.length === 0 && whole.rows.length > 1 && committee !== undefined) await letLook(ctx, whole, committee)
   for (const entry of added) await carryOut(ctx, services, whole, entry)

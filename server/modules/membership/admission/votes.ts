@@ -1,4 +1,4 @@
-/** Steps 12, 15 and 23: a confirmed resolution that names one person decides, and nobody types its result again (docs/adr/0034). */
+/** Steps 12, 15 and 23 are decided by a confirmed resolution that names one candidate. Users never re-enter the result (docs/adr/0034). */
 import { randomUUID } from 'node:crypto'
 import type { CaseDetail } from '#modules/core/cases'
 import type { putOnAgenda } from '#contract/membership/admission'
@@ -24,7 +24,7 @@ import {
 import { candidateOf, wayOf } from './rows.ts'
 import { earliestOf, said, say, type Way } from './progress.ts'
 
-/** What a meeting can resolve in each state, and the step that follows from it. */
+/** The motions that a meeting can vote on in each state, and the step that each motion triggers. */
 const ofProbation = { CANCEL: 'cancel' } as const
 const open: Readonly<Record<string, Partial<Record<Motion, string>>>> = {
   TRAINED: { REVIEW: 'review' },
@@ -38,19 +38,19 @@ const open: Readonly<Record<string, Partial<Record<Motion, string>>>> = {
 
 export const statesOfMeetings = Object.keys(open)
 
-/** Probation can be extended only once. */
+/** Lists the motions allowed in the current state. Probation can be extended only once. */
 export const motionsIn = ({ state, answers }: Way): Motion[] =>
   (Object.keys(open[state] ?? {}) as Motion[]).filter((motion) => motion !== 'EXTEND' || answers['extendedUntil'] === undefined)
 
-/** The item of an agenda that is about this person, whatever they are called. */
+/** Derives the agenda item id from the member id, so that it does not depend on the name. */
 const itemOf = (memberId: string, motion: Motion): string => idOf(hashOf(['admission', memberId, motion]))
 
 const branchesOf = async (ctx: Context, { organisationId }: CaseDetail): Promise<string[]> =>
   organisationId === null ? [] : [organisationId, ...(await mergedInto(ctx, organisationId)).map(({ id }) => id)]
 
 /**
- * Names of the others whom this branch admits; a namesake also after their way has ended, or before it is written down here. `longer` are the names of
- * anybody there in which this one stands.
+ * Finds names that a resolution could confuse with the candidate's. `others` has the branch's other open candidates, plus people with the
+ * same name whose admission has ended or has no case yet. `longer` has all names in the branch that contain this name.
  */
 async function othersOf(ctx: Context, whole: CaseDetail): Promise<{ name: string; others: string[]; longer: string[] }> {
   const { memberId, name: applied } = candidateOf(whole)
@@ -68,13 +68,16 @@ async function othersOf(ctx: Context, whole: CaseDetail): Promise<{ name: string
   return { name, others: others.map((one) => one.name), longer: longer.map((one) => one.name) }
 }
 
-/** The name, and where there is a namesake the end of the number of the case: an agenda is read by every member, so nothing of the identity number. */
+/**
+ * Returns the candidate's name, plus the end of the case number if another candidate has the same name. It uses no part of the identity
+ * number, because every member reads the agenda.
+ */
 export async function calledAt(ctx: Context, whole: CaseDetail): Promise<string> {
   const { name, others } = await othersOf(ctx, whole)
   return others.includes(name) ? `${name}（编号${whole.number.slice(-4)}）` : name
 }
 
-/** Why a vote about this person decides nothing; undefined when it does. */
+/** Returns the reason why a vote on this candidate has no effect, or undefined if the vote counts. */
 function amissIn({ resolution, kinds, heldOn }: Resolved, motion: Motion, way: Way): LocalizedText | undefined {
   if (!motionsIn(way).includes(motion))
     return say('预备期只能延长一次，这次只能转正或者取消资格。', 'A probation is extended once; now it is full membership or cancellation.')
@@ -90,7 +93,7 @@ function amissIn({ resolution, kinds, heldOn }: Resolved, motion: Motion, way: W
   return motion === 'EXTEND' ? extensionAmiss(way, monthsIn(resolution.title) ?? 0) : undefined
 }
 
-/** 应到…实到…赞成…，with the sum of the rule. */
+/** Formats the vote count (应到…实到…赞成…) with the rule's calculation. */
 function countedIn({ resolution }: Resolved): Answers {
   const { eligible, present, agree, against, abstain, writtenOpinions, sentence } = resolution
   const written = writtenOpinions > 0 ? `，未到会党员会前书面赞成${writtenOpinions}票` : ''
@@ -101,12 +104,12 @@ function countedIn({ resolution }: Resolved): Answers {
 }
 
 interface Outcome {
-  /** The step that follows, with what it brings. */
+  /** The step that the resolution triggers, with its answers. */
   decided?: { step: string; motion: Motion; heldOn: string; answers: Answers }
   amiss: LocalizedText | null
 }
 
-/** What the confirmed meetings of the branch have resolved about this person, since it could be resolved. */
+/** Finds what the branch's confirmed meetings have decided about the candidate since the current stage began. */
 export async function outcomeOf(ctx: Context, whole: CaseDetail): Promise<Outcome> {
   const way = wayOf(whole)
   const steps = open[way.state]
@@ -122,7 +125,7 @@ export async function outcomeOf(ctx: Context, whole: CaseDetail): Promise<Outcom
     const { gatheringId, heldOn, resolution } = vote
     const named = namedIn(resolution.title, [name, ...others, ...longer])
     const read = motionIn(resolution.title)
-    // A review is often called after what it is for.
+    // The title of a review often mentions the admission that it prepares.
     const motion = read === 'ADMIT' && way.state === 'TRAINED' && resolution.title.includes('审查') ? 'REVIEW' : read
     const step = motion && steps[motion]
     if (motion === undefined || step === undefined || !named.includes(name) || used.includes(gatheringId)) continue
@@ -145,7 +148,7 @@ export async function outcomeOf(ctx: Context, whole: CaseDetail): Promise<Outcom
   return { amiss }
 }
 
-/** A record can be corrected after it was confirmed, so whoever approves has it looked at again. @throws DomainError WRONG_STATE */
+/** Checks again on approval that the resolution passed, because a confirmed record can be amended. @throws DomainError WRONG_STATE */
 export async function mustStillHold(ctx: Context, whole: CaseDetail): Promise<void> {
   const { answers } = whole.life
   const holds = await ctx.find(sql`
@@ -159,13 +162,13 @@ export async function mustStillHold(ctx: Context, whole: CaseDetail): Promise<vo
   )
 }
 
-/** A branch without a committee reviews at its general meeting. */
+/** Returns the kind of meeting for a motion. A branch without a branch committee reviews at its general meeting. */
 async function kindFor(ctx: Context, branchId: string, motion: Motion | undefined) {
   const hasCommittee = motion === 'REVIEW' && committeesOf([{ startOn: '', seats: await seatsOf(ctx, [branchId]) }]).length > 0
   return hasCommittee ? ('COMMITTEE_MEETING' as const) : ('GENERAL_MEETING' as const)
 }
 
-/** Gatherings on whose agenda it stands, and the next few that it could be put on. */
+/** Lists the gatherings that have the motion on their agenda, and the next three that could take it. */
 export async function gatheringsFor(ctx: Context, whole: CaseDetail, today: string) {
   const way = wayOf(whole)
   const motions = motionsIn(way)
@@ -180,7 +183,7 @@ export async function gatheringsFor(ctx: Context, whole: CaseDetail, today: stri
   return [...all.filter(isOn), ...free.slice(0, 3)].map((one) => ({ id: one.id, title: one.title, day: one.day, isOn: isOn(one) }))
 }
 
-/** Why this probation cannot be extended by so many months. */
+/** Returns the reason why probation cannot be extended by this many months, or undefined if it can. */
 export function extensionAmiss({ answers, county }: Way, months: number): LocalizedText | undefined {
   const { day } = extendedTo(said(answers, 'admittedOn'), months, county)
   const { earliest, latest, sentence } = probationExtendedUntil(said(answers, 'admittedOn'), county)
@@ -188,7 +191,7 @@ export function extensionAmiss({ answers, county }: Way, months: number): Locali
   return say(`决议要写明延长几个月。${sentence.zh}`, `The resolution says by how many months. ${sentence.en}`)
 }
 
-/** Adds the item to a gathering, or plans a new one with it. The same again changes nothing. @throws DomainError WRONG_STATE, DATES_DISAGREE */
+/** Adds the motion to a gathering's agenda, or plans a new gathering for it. Idempotent. @throws DomainError WRONG_STATE, DATES_DISAGREE */
 export async function putItem(
   ctx: Context,
   services: Services,

@@ -1,4 +1,4 @@
-/** The dues of members, month by month. They are read by the member's id in whatever county they were written, so a transfer copies nothing. */
+/** Members' dues accounts, month by month. Rows are read by member id across all counties, so a transfer copies no data. */
 import type { z } from 'zod'
 import type { DuesAccount, DuesAssessment } from '#contract/membership/dues'
 import { nameOf } from '#modules/directory/organisations'
@@ -17,7 +17,7 @@ import {
 import { listEntries } from './entries.ts'
 
 type Assessment = z.output<typeof DuesAssessment>
-/** What is sealed of an assessment. */
+/** The encrypted fields of an assessment. */
 export type Secret = Pick<Assessment, 'category' | 'fen' | 'percent' | 'sentence' | 'reason'>
 
 interface Stored extends Pick<Assessment, 'from' | 'monthly' | 'byName' | 'on'> {
@@ -42,17 +42,17 @@ interface Payer {
   organisationId: string
   joinedOn: string
   probationary: boolean
-  /** Belongs to a branch today. */
+  /** Whether the member belongs to a branch today. */
   isAtHome: boolean
 }
 
 export interface Account extends Payer {
-  /** Assessments and reliefs, in the order in which they were written. */
+  /** All assessments and reliefs in insertion order. */
   written: Stored[]
-  /** The assessments that count. */
+  /** The effective assessments: those since the last restart (`anew`). */
   assessed: Stored[]
   stays: Stay[]
-  /** Up to the last month that may be paid today. */
+  /** The months up to the last one that may be paid today. */
   months: DuesMonth[]
   paidUntil: string | null
 }
@@ -63,7 +63,7 @@ export const thisMonth = (ctx: Context): string => dayOf(ctx.now).slice(0, 7)
 const isAtHome = sql`(m.stage in ('FULL', 'PROBATIONARY') and m.membership = 'NORMAL'
   and exists (select from members.affiliation a where a.county = m.county and a.member_id = m.id and a.valid_to is null))`
 
-/** @param which about `m`, a member */
+/** Loads dues accounts. @param which an SQL condition on member `m` */
 async function readAccounts(ctx: Context, which: RawBuilder<unknown>): Promise<Account[]> {
   const payers = await ctx.query(sql<Payer>`
     select m.id as "memberId", m.name, m.county, m.organisation_id, m.joined_on, m.stage = 'PROBATIONARY' as probationary, ${isAtHome} as is_at_home
@@ -107,20 +107,20 @@ function byMember<Row extends { memberId: string }>(rows: readonly Row[]): (paye
 const reliefsIn = (written: readonly Stored[]) =>
   written.flatMap(({ from, until, monthly }) => (until === null ? [] : [{ from, until, monthly }]))
 
-/** Those who belong to this branch today, in the order of their names. @param among only these */
+/** Lists the accounts of the branch's current members, sorted by name. @param among limits the result to these member ids */
 export const accountsAt = (ctx: Context, { county, id }: Node, among?: readonly string[]): Promise<Account[]> =>
   readAccounts(
     ctx,
     sql`m.county = ${county} and m.organisation_id = ${id} and ${isAtHome} ${among === undefined ? sql`` : sql`and m.id = any(${among}::uuid[])`}`,
   )
 
-/** One member whom the caller may see; undefined for whoever was never admitted. */
+/** Finds the account of a member whom the caller may see. Returns undefined for a person who was never admitted. */
 export const findAccount = async (ctx: Context, memberId: string | null): Promise<Account | undefined> =>
   (await readAccounts(ctx, sql`m.id = ${memberId}`))[0]
 
 /**
- * 党费交至: the last month, `YYYY-MM`, up to which nothing is open. While no month is paid, it is the one before the first that is due here. Null where
- * the dues are kept on paper, or the caller may not see the member.
+ * Returns the month (`YYYY-MM`) up to which dues are fully paid (党费交至). If no month is paid, returns the month before the first one
+ * due. Returns null if dues are recorded on paper or the caller may not see the member.
  */
 export async function paidUntil(ctx: Context, county: string, memberId: string): Promise<string | null> {
   const [account] = await readAccounts(ctx, sql`m.county = ${county} and m.id = ${memberId}`)
@@ -128,11 +128,13 @@ export async function paidUntil(ctx: Context, county: string, memberId: string):
   return account?.paidUntil ?? (first === undefined ? null : monthAfter(first.month, -1))
 }
 
-/** Whoever else writes for one of these members waits until this transaction has ended, in whichever branch. */
+/** Locks these members' accounts against writes from any branch until the transaction ends. */
 export const holdAccounts = (ctx: Context, memberIds: readonly string[]): Promise<unknown> =>
   ctx.query(sql`select pg_advisory_xact_lock(hashtextextended('dues of ' || id, 0)) from unnest(${memberIds.toSorted()}::uuid[]) as id`)
 
-/** The accounts of those who are named in a request, each once, held. @throws DomainError NOT_ON_ROSTER */
+/**
+ * Locks and loads the account of each request item. @throws DomainError NOT_ON_ROSTER if a member is not in the branch or is listed twice
+ */
 export async function takeAccounts<Item extends { memberId: string }>(
   ctx: Context,
   branch: Node,
@@ -152,7 +154,7 @@ export async function takeAccounts<Item extends { memberId: string }>(
   })
 }
 
-/** @throws DomainError TOO_FAR_AHEAD */
+/** @throws DomainError TOO_FAR_AHEAD if the month is beyond the prepayment limit */
 export function refuseAhead(month: string, when: RuleContext, path: string): void {
   const last = lastMonthAhead(when)
   if (month <= last) return
@@ -162,10 +164,10 @@ export function refuseAhead(month: string, when: RuleContext, path: string): voi
 
 export const secretOf = (secrets: Secrets, { sealed }: Stored): Secret => JSON.parse(secrets.open(sealed ?? Buffer.alloc(0))) as Secret
 
-/** With the base: for the member and the fee clerk alone. */
+/** Serializes an account including the dues base. Only the member and the dues clerk may see the result. */
 export async function present(ctx: Context, secrets: Secrets, account: Account): Promise<z.output<typeof DuesAccount>> {
   const { memberId, name, written, assessed, stays, months } = account
-  // A month belongs to the branch in which it began.
+  // A month belongs to the branch that the member was in on its first day.
   const homeIn = (month: string) => stays.find(({ to }) => to === null || to > `${month}-01`)?.name ?? ''
   return {
     memberId,

@@ -1,4 +1,4 @@
-/** 核定: once a year, and in between with a reason. */
+/** Dues assessment (核定). Monthly dues are set once a year, and a change during the year needs a reason. */
 import type { z } from 'zod'
 import type { DuesBook, putAssessments } from '#contract/membership/dues'
 import type { BodyOf } from '#contract/operation'
@@ -24,14 +24,17 @@ type Proposed = z.output<typeof DuesBook>['people'][number]['proposed']
 
 const januaryOf = (month: string) => `${month.slice(0, 4)}-01`
 
-/** Was the year of this month assessed already? */
+/** Checks whether the year of this month has already been assessed. */
 export const isAssessed = ({ assessed }: Account, month: string): boolean => assessed.some(({ from }) => from >= januaryOf(month))
 
-/** Not before the month of the admission meeting, nor before last year: an earlier month is a slip of the pen. */
+/** Returns the earliest start month: that of the admission meeting, but not before last year. An earlier month is treated as a typo. */
 const earliestOf = ({ joinedOn }: Account, { on }: RuleContext) =>
   [joinedOn.slice(0, 7), `${Number(on.slice(0, 4)) - 1}-01`].toSorted().at(-1) ?? ''
 
-/** For each who is not assessed this year: last year's, or in a village what a farmer pays there. A new member pays from the admission meeting. */
+/**
+ * Proposes an assessment for each member not yet assessed this year: their previous one, or the usual farmer's amount in a rural branch. A
+ * new member pays from the admission meeting.
+ */
 export async function proposalsFor(ctx: Context, secrets: Secrets, branch: Node, accounts: readonly Account[]): Promise<Proposed[]> {
   const [now, when] = [thisMonth(ctx), whenAt(ctx, branch)]
   const { isRural } = await ctx.get(sql<{ isRural: boolean }>`
@@ -81,7 +84,10 @@ function refuseAmiss(item: Asked['items'][number] & { account: Account; path: st
     )
 }
 
-/** All or none. The same again changes nothing. @throws DomainError NOT_ON_ROSTER, REASON_NEEDED, DATES_DISAGREE, TOO_FAR_AHEAD, ID_TAKEN */
+/**
+ * Saves a batch of assessments and notifies the members. Atomic and idempotent.
+ * @throws DomainError NOT_ON_ROSTER, REASON_NEEDED, DATES_DISAGREE, TOO_FAR_AHEAD, ID_TAKEN
+ */
 export async function assess(ctx: Context, secrets: Secrets, branch: Node, batchId: string, asked: Asked): Promise<void> {
   const when = whenAt(ctx, branch)
   const rows = (await takeAccounts(ctx, branch, asked.items)).flatMap((item) => {

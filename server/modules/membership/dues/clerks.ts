@@ -1,4 +1,6 @@
-/** Who keeps the book. At a branch one or two of its officers are named, and nobody else sees a base or a single amount. */
+/**
+ * Dues clerks and ledger settings. A branch appoints one or two officers as clerks. No other officer sees a member's dues base or amount.
+ */
 import type { z } from 'zod'
 import type { DuesBook, putBankAccount, putClerks } from '#contract/membership/dues'
 import type { BodyOf } from '#contract/operation'
@@ -24,7 +26,10 @@ export const keepsNone = ({ name }: Node) =>
     `${name} collects no dues: members pay them to their home branch, which remits them to its committee.`,
   )
 
-/** @throws DomainError KIND_NOT_APPLICABLE */
+/**
+ * Loads the ledger settings and the caller's rights: `keeps` (is a clerk) and `arranges` (may appoint clerks).
+ * @throws DomainError KIND_NOT_APPLICABLE
+ */
 export async function readBook(ctx: Context, node: Node): Promise<Book> {
   if (!hasBook(node)) throw keepsNone(node)
   const [row, holders] = await Promise.all([
@@ -62,26 +67,26 @@ const notTheClerk = ({ clerks }: Book) => {
       )
 }
 
-/** @throws DomainError KIND_NOT_APPLICABLE, NOT_THE_CLERK */
+/** Loads the ledger settings and checks that the caller is a clerk. @throws DomainError KIND_NOT_APPLICABLE, NOT_THE_CLERK */
 export async function mustKeep(ctx: Context, node: Node): Promise<Book> {
   const book = await readBook(ctx, node)
   if (!book.keeps) throw notTheClerk(book)
   return book
 }
 
-/** The committees above, the nearest first. A general branch has no book. */
+/** Lists the committees above, nearest first. General branches are skipped because they have no ledger. */
 export const committeesAbove = async (ctx: Context, { path }: Node): Promise<{ id: string }[]> =>
   ancestorsOf(path, await superiorsOf(ctx, [path]))
     .filter(({ kind }) => receiving.includes(kind))
     .toReversed()
 
-/** To whom dues are remitted; undefined at the top, from where they go to the centre. */
+/** Finds the committee that receives this organisation's dues. Returns undefined for the top one, which remits to 中央组织部. */
 export async function findSuperior(ctx: Context, node: Node): Promise<Node | undefined> {
   const [nearest] = await committeesAbove(ctx, node)
   return nearest === undefined ? undefined : findNode(ctx, nearest.id)
 }
 
-/** Those whose nearest committee this is. */
+/** Lists the organisations that remit directly to this committee. */
 export const booksBelow = (ctx: Context, node: Node): Promise<Shown['below']> =>
   ctx.query(sql<Shown['below'][number]>`
     with recursive below as (
@@ -93,13 +98,16 @@ export const booksBelow = (ctx: Context, node: Node): Promise<Shown['below']> =>
 
 export const centre = '中央组织部'
 
-/** The accounts of the members of a branch. */
+/** Lists the user account ids of a branch's members. */
 export async function everybodyAt(ctx: Context, branch: Node): Promise<string[]> {
   const ids = (await accountsAt(ctx, branch)).map(({ memberId }) => memberId)
   return [...(await accountsOf(ctx, ids)).values()]
 }
 
-/** The members are told, so that nobody looks at their bases unnoticed. @throws DomainError NOT_THE_CLERK, KIND_NOT_APPLICABLE, INVALID */
+/**
+ * Appoints the clerks and notifies the members, so that they always know who can see their dues base.
+ * @throws DomainError NOT_THE_CLERK, KIND_NOT_APPLICABLE, INVALID
+ */
 export async function nameClerks(ctx: Context, branch: Node, { day, clerks }: BodyOf<typeof putClerks>): Promise<void> {
   await advisoryLock(ctx, `book of ${branch.id}`)
   const book = await readBook(ctx, branch)
@@ -130,7 +138,10 @@ export async function nameClerks(ctx: Context, branch: Node, { day, clerks }: Bo
   })
 }
 
-/** Whoever else keeps the book there is told: another account is how money is led away. @throws DomainError KIND_NOT_APPLICABLE */
+/**
+ * Sets a committee's bank account and notifies its other clerks, because a changed account could be used to divert money.
+ * @throws DomainError KIND_NOT_APPLICABLE
+ */
 export async function setBankAccount(ctx: Context, node: Node, bank: BodyOf<typeof putBankAccount>): Promise<void> {
   const book = await readBook(ctx, node)
   if (book.collects) throw domainError('KIND_NOT_APPLICABLE', '党费专户由党委登记。', 'The account for dues is that of a committee.')

@@ -1,4 +1,7 @@
-/** 收缴: the clerk ticks names. The home branch takes every month that is open, also those from before a transfer. */
+/**
+ * Dues collection (收缴): the clerk ticks the members who paid. The home branch collects all unpaid months, including those before a
+ * transfer.
+ */
 import type { putCollection } from '#contract/membership/dues'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
 import { accountsOf, type Context, DomainError, hashOf, idOf, type Node, notify, type LocalizedText, sql, validationError } from '#platform'
@@ -9,7 +12,9 @@ import { holdLiving } from './projections.ts'
 
 type Asked = BodyOf<typeof putCollection>
 
-/** Who brought the money, in words. Source: FEE-OWN. @throws DomainError ADVANCED, NOT_ON_ROSTER */
+/**
+ * Validates and describes the person who delivered the money for the member. Source: FEE-OWN. @throws DomainError ADVANCED, NOT_ON_ROSTER
+ */
 async function broughtBy(ctx: Context, branch: Node, { through, items }: Asked): Promise<string> {
   if (through === undefined) return ''
   const advanced = (zh: string, en: string) => validationError('ADVANCED', 'body.through', zh, en)
@@ -33,7 +38,7 @@ async function broughtBy(ctx: Context, branch: Node, { through, items }: Asked):
   return `党员${other.name}`
 }
 
-/** @throws DomainError DATES_DISAGREE, INVALID */
+/** Validates the payment date and the gathering. @throws DomainError DATES_DISAGREE, INVALID */
 async function refuseOccasion(ctx: Context, branch: Node, { on, gatheringId }: Asked, today: RuleContext): Promise<void> {
   const most = count('FEE-TIMES', 'monthsBack', today)
   if (on !== undefined && (on > today.on || on < addMonths(today.on, -most)))
@@ -50,7 +55,7 @@ async function refuseOccasion(ctx: Context, branch: Node, { on, gatheringId }: A
     throw validationError('INVALID', 'body.gatheringId', '本支部没有这次活动。', 'This branch has no such gathering.')
 }
 
-/** Why what the clerk saw does not hold any more. */
+/** Explains why a payment was skipped: the dues are not assessed, the amount has changed, or it is already paid. */
 async function whyNot(ctx: Context, { memberId, name, assessed }: Account, until: string, open: number | null): Promise<LocalizedText> {
   if (assessed.length === 0)
     return { zh: `${name}的党费还没有核定，没有记。`, en: `The dues of ${name} are not set yet; nothing was written.` }
@@ -68,7 +73,7 @@ async function whyNot(ctx: Context, { memberId, name, assessed }: Account, until
 }
 
 /**
- * The same again changes nothing; whoever has paid meanwhile is passed over, and the others are written.
+ * Records a batch of payments. Skips members who have paid in the meantime and records the rest. Idempotent.
  * @throws DomainError NOT_ON_ROSTER, PAID_LATE, TOO_FAR_AHEAD, ADVANCED, DATES_DISAGREE, ID_TAKEN
  */
 export async function collect(ctx: Context, branch: Node, batchId: string, asked: Asked): Promise<ReturnsOf<typeof putCollection>> {
@@ -111,7 +116,10 @@ export async function collect(ctx: Context, branch: Node, batchId: string, asked
   return answer
 }
 
-/** Each hears of what was written in their name, so that neither an advance nor a reversal goes unseen. No amount: notices are seen on locked screens. */
+/**
+ * Notifies members of entries in their name, so that they notice a reversal or a payment that another person advanced. The amount is
+ * omitted because notifications appear on lock screens.
+ */
 export async function tellPayers(ctx: Context, entries: readonly NewEntry[]): Promise<void> {
   const accounts = await accountsOf(
     ctx,

@@ -1,4 +1,4 @@
-/** What is printed and carried away: a receipt, the year for the notice board, the ledger in Excel, a transfer for the bank. None of them says a base. */
+/** Dues downloads: receipt, yearly report for the notice board, Excel ledger and bank transfer file. None of them shows a dues base. */
 import { entryKinds, uses, ways } from '#contract/membership/dues'
 import { centred, type Column, formatDay, excel, fileName, fonts, note, PdfDocument, small, workbook } from '#modules/portal/papers'
 import { type Context, type Node, sql } from '#platform'
@@ -118,7 +118,7 @@ const columns: Column<Line>[] = [
   { head: '说明', width: 40, value: ({ note: said, reversed }) => `${reversed ? '已冲销。' : ''}${said}` },
 ]
 
-/** Reads a year of a book. @returns what writes it */
+/** Loads one year of a ledger. @returns a function that renders the Excel file */
 export async function readLedger(ctx: Context, node: Node, year: string) {
   const [first, last] = [`${year}-01-01`, `${year}-12-31`]
   const inYear = sql`(${linesOf(node.id)}) l where on_day between ${first}::date and ${last}::date`
@@ -148,7 +148,7 @@ export async function readLedger(ctx: Context, node: Node, year: string) {
   })
 }
 
-/** One transfer, as online banking imports it. No cell begins as a formula would. */
+/** Writes one transfer as CSV for online banking. Leading formula characters are removed to prevent CSV injection. */
 export function writeBankFile({ number, fen, organisationName, on }: Entry, to: NonNullable<Book['account']>, from: Book['account']) {
   const cells = {
     序号: '1',

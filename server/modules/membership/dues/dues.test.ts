@@ -1,4 +1,4 @@
-/** The dues of two branches and their committee, on 10 June 2026 and in the January after it. */
+/** Tests the dues of branches and their committee, on 10 June 2026 and in the following January. */
 import { randomUUID } from 'node:crypto'
 import exceljs from 'exceljs'
 import pg from 'pg'
@@ -49,7 +49,7 @@ beforeAll(async () => {
 })
 afterAll(() => testApp.close())
 
-/** A branch of its own for a test: its recorder keeps the book, and its first member has a phone. */
+/** Sets up a separate branch for one test. Its recorder is the clerk, and its first member has an account. */
 async function newBranch(count: number, more: Parameters<typeof registerMembers>[3] = {}, name = names.pop() ?? '') {
   const branch = testApp.node(name)
   const secretary = await testApp.signIn('BRANCH_SECRETARY', branch, { name: '李阿普' })
@@ -86,8 +86,8 @@ async function reorganise({ id }: Node, change: BodyIn<typeof putChange>['change
 }
 const fen = (yuan: string) => fenOf(yuan) ?? null
 
-describe('what was worked out by hand stands on the receipt', () => {
-  test('the dues of a month, and contributions', async () => {
+describe('receipts match the test vectors', () => {
+  test('for monthly dues and voluntary contributions', async () => {
     const { branch, clerk, ids, one, at, batch } = await newBranch(monthlyVectors.length)
     const items = monthlyVectors.map(([category, declared], n) => ({
       memberId: ids[n] ?? '',
@@ -106,7 +106,7 @@ describe('what was worked out by hand stands on the receipt', () => {
     }
   })
 
-  test('several months, late, and a base that is told later', async () => {
+  test('for several months, late payments, and a base that is declared later', async () => {
     const { branch, secretary, clerk, at, batch } = await newBranch(1)
     for (const [name, { steps, until, joinedOn, is }] of payingVectors) {
       const [memberId = ''] = await registerMembers(
@@ -133,7 +133,7 @@ describe('what was worked out by hand stands on the receipt', () => {
   })
 })
 
-test('a year is set once and changed with a reason; a new member pays from the month of the meeting', async () => {
+test('dues are assessed once a year and a change needs a reason; a new member pays from the month of the admission meeting', async () => {
   const { branch, clerk, one, two, member, batch } = await newBranch(2, {
     stage: 'PROBATIONARY',
     joinedOn: '2026-03-31',
@@ -169,7 +169,7 @@ test('a year is set once and changed with a reason; a new member pays from the m
   expect(await tasks(member)).toEqual([])
 })
 
-test('base and amount are seen by the member and the clerk, and by nobody else', async () => {
+test('only the member and the clerk can see the dues base and amount', async () => {
   const { branch, secretary, clerk, one, two, member, at, batch } = await newBranch(2)
   await assess(clerk, branch, one, { fen: 432_150 })
   const entryId = (await collect(clerk, branch, [one]))[0]?.entryId ?? ''
@@ -196,7 +196,7 @@ test('base and amount are seen by the member and the clerk, and by nobody else',
     ctx.get(sql<{ dump: string }>`select encode(sealed, 'escape') as dump from dues.assessment where member_id = ${one}`),
   )
   expect(dump).not.toMatch(/4321|SALARY/)
-  // A recorder does not take the book from its clerk; the secretary does, and the members hear of it.
+  // A recorder cannot replace the clerk. The secretary can, and the members are notified.
   const second = await testApp.signIn('RECORDER', branch, { name: '王二' })
   expect((await second.refusal(contract.putClerks, { params: at, body: { day: 5, clerks: [second.accountId] } })).code).toBe(
     'NOT_THE_CLERK',
@@ -206,7 +206,7 @@ test('base and amount are seen by the member and the clerk, and by nobody else',
   expect(await refusals(clerk)).toEqual(['NOT_THE_CLERK'])
 })
 
-test('the same payment twice is one, also from two clerks at once; a mistake is reversed, never changed', async () => {
+test('a repeated payment is recorded once, even by two clerks at the same time; entries can be reversed but not changed', async () => {
   const { branch, secretary, clerk, ids, one, two, member, at, batch, refused } = await newBranch(3)
   await nameClerks(secretary, branch, [secretary, clerk])
   await assessAsProposed(clerk, branch)
@@ -236,7 +236,7 @@ test('the same payment twice is one, also from two clerks at once; a mistake is 
   await client.end()
   expect(touched).toEqual([5, 0, 0, 0])
 
-  // Brought by another: their own money, for one member at a time.
+  // Another person may deliver a payment, but only the member's own money and for one member at a time.
   const items = await ticked(clerk, branch, [one, two], '2026-08')
   const through = { relative: '张小妹', ownMoney: true as const }
   const brought = async (more: object) => (await clerk.refusal(contract.putCollection, { params: batch(), body: { items, ...more } })).code
@@ -250,7 +250,7 @@ test('the same payment twice is one, also from two clerks at once; a mistake is 
   expect((await own(member)).entries[0]?.through).toBe('党员李建国')
 })
 
-test('online: only what the provider has signed is written, once; paid twice it is set off', async () => {
+test("an online payment needs the provider's signature and is recorded once; a double payment becomes a credit", async () => {
   const { branch, clerk, one, member, refused } = await newBranch(1)
   await assess(clerk, branch, one, { fen: 300_000 })
   const orderId = randomUUID()
@@ -263,7 +263,7 @@ test('online: only what the provider has signed is written, once; paid twice it 
   expect(await refusal({ ...sign({}), signature: sign({ fen: 1 }).signature })).toBe('NOT_SIGNED')
   expect(await refusal(sign({ fen: 1 }))).toBe('NOT_THE_AMOUNT')
   expect((await clerk.refusal(contract.payForTest, { params: { orderId } })).code).toBe('NOT_FOUND')
-  // Before the notice arrives the clerk takes cash for the same month.
+  // The clerk collects cash for the same month before the provider's callback arrives.
   await collect(clerk, branch, [one])
   await Promise.all([1, 2, 3].map(() => testApp.stranger.call(contract.tellPaid, { params, body: sign({}) })))
   await member.call(contract.payForTest, { params: { orderId } })
@@ -271,13 +271,13 @@ test('online: only what the provider has signed is written, once; paid twice it 
   expect((await own(member)).entries.map(({ way }) => way)).toEqual(['ONLINE', 'CASH'])
   expect(await ticked(clerk, branch, [one], '2026-08')).toMatchObject([{ fen: 1500 }])
   expect(await refused({ kind: 'REVERSAL', entryId: orderId, note: '退' })).toBe('WRONG_STATE')
-  // Outside the demo there is no such provider.
+  // The test provider exists only in demo mode.
   testApp.app.services.demo = false
   expect([await refusal(sign({})), (await member.call(contract.getMyDues)).providers]).toEqual(['NOT_FOUND', []])
   testApp.app.services.demo = true
 })
 
-test('relief is approved by the committee, and by nobody in their own case', async () => {
+test('the committee approves dues relief, and officers cannot act on their own request', async () => {
   const { branch, secretary, clerk, one, two, member, at } = await newBranch(2)
   await assess(clerk, branch, one, { fen: 300_000, from: '2026-04' })
   await collect(clerk, branch, [one], { until: '2026-04' })
@@ -294,13 +294,13 @@ test('relief is approved by the committee, and by nobody in their own case', asy
   expect((await head.refusal(cases.takeStep, { params: { ...at, caseId, entryId: randomUUID() }, body })).code).toBe('SAME_PERSON')
 })
 
-test('a temporary branch collects nothing', async () => {
+test('a temporary branch cannot collect dues', async () => {
   const secretary = await testApp.signIn('BRANCH_SECRETARY', '临时党支部')
   const asked = { params: { organisationId: testApp.node('临时党支部').id }, body: { day: 5, clerks: [secretary.accountId] } }
   expect((await secretary.refusal(contract.putClerks, asked)).code).toBe('KIND_NOT_APPLICABLE')
 })
 
-test('open months go along to another county, and months without a membership are not asked', async () => {
+test('unpaid months move with a member to another county, and months without membership are not charged', async () => {
   const [from, to] = [await newBranch(2), await newBranch(1, {}, elsewhere)]
   await assess(from.clerk, from.branch, from.one, { fen: 300_000, from: '2026-03' })
   await collect(from.clerk, from.branch, [from.one], { until: '2026-04' })
@@ -324,7 +324,7 @@ test('open months go along to another county, and months without a membership ar
   expect((await own(await away.elsewhere(testApp.app))).months.map(({ month }) => month)).toEqual(['2026-06'])
 })
 
-test('a branch that is merged hands over its book and its open months; with money in it, it is not dissolved', async () => {
+test('a merged branch passes on its ledger and unpaid months; a branch with a balance cannot be dissolved', async () => {
   const [from, into] = [await newBranch(1), await newBranch(1)]
   await assess(from.clerk, from.branch, from.one, { fen: 300_000, from: '2026-04' })
   await collect(from.clerk, from.branch, [from.one], { until: '2026-04' })
@@ -332,12 +332,12 @@ test('a branch that is merged hands over its book and its open months; with mone
   await collect(from.clerk, from.branch, [from.one], { until: '2026-05' })
   const decide = (change: BodyIn<typeof putChange>['change']) => reorganise(from.branch, change)
   await expect(decide({ kind: 'DISSOLVE' })).rejects.toThrow('党费账上还有结余')
-  // An opening balance that is invented, used and taken back empties the book, and nothing was remitted.
+  // Entering a false opening balance, spending it and reversing it gives a zero balance, but the dues are still not remitted.
   const { id: entryId } = await writeEntry(from.clerk, from.branch, { kind: 'CARRIED', fen: 1500, note: '编的' })
   await writeEntry(from.clerk, from.branch, { kind: 'USED', use: 'TRAINING', fen: 1500, note: '用了' })
   await writeEntry(from.clerk, from.branch, { kind: 'REVERSAL', entryId, note: '记错' })
   await expect(decide({ kind: 'DISSOLVE' })).rejects.toThrow('党费账上还有结余')
-  // A temporary branch has no book that could take it.
+  // A temporary branch has no ledger to receive the balance.
   await expect(decide({ kind: 'MERGE', into: testApp.node('临时党支部').id })).rejects.toThrow('临时党支部')
   await decide({ kind: 'MERGE', into: into.branch.id })
   await testApp.catchUp()
@@ -346,7 +346,7 @@ test('a branch that is merged hands over its book and its open months; with mone
   expect(await remit(into.clerk, into.branch, admin, town)).toBe(100 + 1500 + 1500)
 })
 
-test('nothing is dissolved while a sum is unchecked, and what a provider tells afterwards is written in a book that is kept', async () => {
+test('an unconfirmed remittance blocks dissolution, and a later payment callback is recorded in an active ledger', async () => {
   const [gone, next, last] = [await newBranch(2), await newBranch(1), await newBranch(1)]
   const payers = [gone.member, await testApp.signIn('MEMBER', gone.branch, { name: '李建国', memberId: gone.two }), next.member]
   for (const { clerk, branch, ids } of [gone, next]) for (const id of ids) await assess(clerk, branch, id, { fen: 300_000 })
@@ -376,7 +376,7 @@ test('nothing is dissolved while a sum is unchecked, and what a provider tells a
   ])
 })
 
-test('an allotment is written by who gives it and checked by who gets it, so that both books agree', async () => {
+test('the sender records an allotment and the recipient confirms it, so both ledgers agree', async () => {
   const { branch, clerk, refused } = await newBranch(1, {}, '丁村党支部')
   const committee = testApp.node('丁镇党委')
   const giver = await testApp.signIn('COMMITTEE_ADMIN', committee)
@@ -399,8 +399,8 @@ test('an allotment is written by who gives it and checked by who gets it, so tha
   expect([await both(), await tasks(clerk)]).toEqual([[5000, 0], ['assess']])
 })
 
-// The last: it moves the clock.
-test('remitted and checked to the fen, used, published in January, and set again by one press', async () => {
+// This test must be last because it moves the clock.
+test('dues are remitted, confirmed to the fen, spent, published in January and reassessed in one request', async () => {
   const { branch, clerk, ids, one, member, at, refused } = await newBranch(3)
   await assess(clerk, branch, one, { fen: 300_001 })
   await assessAsProposed(clerk, branch)
@@ -446,7 +446,7 @@ test('remitted and checked to the fen, used, published in January, and set again
   setClock(new Date('2027-01-04T09:00:00+08:00'))
   const [later, reader] = [await clerk.elsewhere(testApp.app), await member.elsewhere(testApp.app)]
   expect((await tasks(later)).toSorted()).toEqual(['assess', 'collect', 'publish'])
-  // One wage among farmers: the sum would tell it.
+  // Only one member has a wage and the rest are farmers, so the total would reveal that wage.
   const published = async () => {
     await later.call(contract.publishYear, { ...year, body: {} })
     return [...(await reader.call(contract.getMyDues)).publications, textOf(await later.call(contract.getPublicationPaper, year))]

@@ -1,4 +1,4 @@
-/** The ledger: entries are added and read, and the sums of a book follow from them. */
+/** The append-only dues ledger: records and lists entries, and calculates totals from them. Amounts are in 分. */
 import type { z } from 'zod'
 import { type DuesBook, type DuesEntry, type DuesPublication, entryKinds } from '#contract/membership/dues'
 import { type Context, DomainError, insert, type Node, type RawBuilder, sql } from '#platform'
@@ -8,18 +8,18 @@ export type Entry = z.output<typeof DuesEntry>
 type Book = z.output<typeof DuesBook>
 export type Figures = Omit<z.output<typeof DuesPublication>, 'organisationName' | 'year' | 'on' | 'byName' | 'withheld'>
 
-/** What stands on a receipt: its day and the end of its id. */
+/** The receipt number: the entry's date and the last eight characters of its id. */
 const number = sql`to_char(e.on_day, 'YYYYMMDD') || '-' || upper(right(e.id::text, 8))`
 const isReversed = (entry: string) => sql`exists (select from dues.entry x where x.reverses = ${sql.ref(`${entry}.id`)})`
 
-/** Entries, the latest first. @param which about `e` */
+/** Lists entries, newest first. @param which an SQL condition on entry `e` */
 export const listEntries = (ctx: Context, which: RawBuilder<unknown>, most: number | null = null): Promise<Entry[]> =>
   ctx.query(sql<Entry>`
     select e.id, ${number} as number, e.kind, e.on_day as "on", e.fen::float8, e.central::float8, e.name, e.organisation_id, e.organisation_name,
       e.months, e.way, e.use, e.through, e.note, e.by_name, e.reverses, ${isReversed('e')} as reversed
     from dues.entry e where ${which} order by e.on_day desc, e.place desc limit ${most}`)
 
-/** @param which about `e` @throws DomainError NOT_FOUND */
+/** Loads one entry. @param which an extra SQL condition on entry `e` @throws DomainError NOT_FOUND */
 export async function getEntry(ctx: Context, id: string, which: RawBuilder<unknown> = sql`true`): Promise<Entry> {
   const [entry] = await listEntries(ctx, sql`e.id = ${id} and ${which}`)
   if (entry === undefined) throw new DomainError('NOT_FOUND')
@@ -37,7 +37,7 @@ export type NewEntry = Pick<Entry, 'id' | 'kind' | 'fen'> &
     aboutId?: string | null
   }
 
-/** Adds to the book of an organisation, in the caller's name. */
+/** Appends entries to an organisation's ledger in the caller's name. */
 export async function recordEntries(
   ctx: Context,
   book: Pick<Node, 'id' | 'county' | 'path' | 'name'>,
@@ -56,8 +56,8 @@ export async function recordEntries(
 }
 
 /**
- * SQL: what moved the money of a book. Its own entries, and where the other side found another sum than was remitted or allotted, the difference: so
- * what is short by one 分 is still here, and both books agree.
+ * Builds SQL for all money movements of a ledger: its own entries, plus the difference when a recipient confirmed another amount than was
+ * remitted or allotted. A shortfall of even one 分 therefore stays in the sender's ledger, and both ledgers agree.
  */
 export const linesOf = (organisationId: string): RawBuilder<unknown> => sql`
   select id, place, on_day, kind, fen, central, use from dues.entry where organisation_id = ${organisationId}
@@ -70,7 +70,7 @@ export const goesOut = (kind: Entry['kind']): boolean => kind === 'REMITTED' || 
 
 export const noSums = () => Object.fromEntries(entryKinds.map((kind) => [kind, 0])) as Figures['kinds']
 
-/** Sums of a book from one day to another, and what it held before and after. `central` is what came in for the centre. */
+/** Calculates a ledger's totals for a date range, with opening and closing balances. `central` is the income owed to 中央组织部. */
 export async function figuresOf(
   ctx: Context,
   organisationId: string,
@@ -97,10 +97,13 @@ export async function figuresOf(
   return figures
 }
 
-/** What a branch has that it need not remit. */
+/** Calculates the money that a branch may spend and need not remit. */
 export const leftToUse = (kinds: Figures['kinds']): number => kinds.CARRIED + kinds.ALLOTTED - kinds.USED
 
-/** A branch remits all that it collects, and uses only what was allotted to it. A committee keeps a share, but nothing of the centre's. */
+/**
+ * Splits the balance into money to remit and money to spend. A branch remits all it collects and spends only allotments. A committee keeps
+ * a share, but none of the money owed to 中央组织部.
+ */
 export async function moneyOf(ctx: Context, organisationId: string, collects: boolean): Promise<NonNullable<Book['money']>> {
   const { kinds, closing: balance, centralLeft } = await figuresOf(ctx, organisationId)
   const central = Math.max(0, centralLeft)
@@ -108,7 +111,10 @@ export async function moneyOf(ctx: Context, organisationId: string, collects: bo
   return { balance, central, toUse, toRemit: balance - toUse }
 }
 
-/** Remittances and allotments that stand, each with what the other side said of it: all that wait, and the latest of the others. @param which about `e` */
+/**
+ * Lists unreversed remittances and allotments with the recipient's confirmation: unconfirmed ones first, then the newest.
+ * @param which an SQL condition on entry `e`
+ */
 export const listRemittances = (ctx: Context, which: RawBuilder<unknown>): Promise<Book['remitted']> =>
   ctx.query(sql<Book['remitted'][number]>`
     select e.id, e.kind = 'USED' as is_allotment, ${number} as number, e.on_day as "on", e.organisation_name as "from", e.name as "to", e.fen::float8, e.central::float8,

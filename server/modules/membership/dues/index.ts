@@ -1,4 +1,4 @@
-/** Dues 党费: what each member pays, and the book in which an organisation keeps it to the 分. */
+/** Dues (党费): the amount each member pays, and each organisation's ledger, exact to the 分. */
 import { caseStepsHook } from '#modules/core/cases'
 import { openWorkHook } from '#modules/directory/organisations'
 import type { Module } from '#platform'

@@ -1,4 +1,4 @@
-/** A member pays online: an order, and the entry that follows from the provider's notice. */
+/** Online payment: a member creates an order, and the provider's callback creates the ledger entry. */
 import type { putMyOrder } from '#contract/membership/dues'
 import type { BodyOf } from '#contract/operation'
 import { findNode } from '#modules/directory/organisations'
@@ -21,7 +21,11 @@ import { recordEntries } from './entries.ts'
 import { holdKeeper } from './projections.ts'
 import { providersOf, type Signed, signForTest } from './providers.ts'
 
-/** @returns where it is paid @throws DomainError NOT_FOUND, NO_PROVIDER, NOT_THE_AMOUNT, PAID_LATE, TOO_FAR_AHEAD, ID_TAKEN */
+/**
+ * Creates a payment order for the caller's dues. Idempotent.
+ * @returns the payment URL
+ * @throws DomainError NOT_FOUND, NO_PROVIDER, NOT_THE_AMOUNT, PAID_LATE, TOO_FAR_AHEAD, ID_TAKEN
+ */
 export async function order(ctx: Context, services: Services, id: string, asked: BodyOf<typeof putMyOrder>): Promise<string> {
   const provider = providersOf(services).find(({ code }) => code === asked.provider)
   if (provider === undefined)
@@ -68,7 +72,10 @@ interface Order {
   months: MonthPart[]
 }
 
-/** The book that the order was for. Where that is dissolved: the member's present one, or else that of the committee to which it would have been remitted. */
+/**
+ * Chooses the ledger for a payment: the order's branch or its successor. If that branch was dissolved, uses the member's current branch, or
+ * else the committee that would have received the remittance.
+ */
 async function bookFor(ctx: Context, organisationId: string, memberId: string): Promise<Node> {
   const ordered = await holdKeeper(ctx, organisationId)
   if (ordered !== undefined) return ordered
@@ -83,8 +90,8 @@ async function bookFor(ctx: Context, organisationId: string, memberId: string): 
 }
 
 /**
- * Writes what has arrived, once however often it is told. Months that were paid otherwise meanwhile are paid twice then, and set off next time:
- * money that has arrived is never refused.
+ * Records a payment from a provider's callback. Idempotent. Received money is never rejected: if the months were paid another way in the
+ * meantime, the excess is credited against the next payment.
  * @throws DomainError NOT_FOUND, NOT_SIGNED, NOT_THE_AMOUNT, ID_TAKEN
  */
 export async function takeNotice(ctx: Context, services: Services, code: string, notice: Signed): Promise<void> {
@@ -115,7 +122,7 @@ export async function takeNotice(ctx: Context, services: Services, code: string,
   })
 }
 
-/** The test provider pays an order of the caller. @returns the notice it has sent @throws DomainError NOT_FOUND */
+/** Pays the caller's order through the test provider. @returns the signed callback @throws DomainError NOT_FOUND */
 export async function payForTest(ctx: Context, services: Services, orderId: string): Promise<Signed> {
   const { fen } = await ctx.get(sql<{ fen: number }>`
     select fen::float8 from dues.order where id = ${orderId} and member_id = ${ctx.account.subjectId} and provider = 'test'`)

@@ -1,4 +1,4 @@
-/** A book follows its organisation: to another superior, and into the one it is merged with, which remits what was left. */
+/** Updates ledgers after organisation changes. A ledger moves with its organisation; after a merger, the successor remits the balance. */
 import { findNode, followMove, type OpenWork } from '#modules/directory/organisations'
 import { type Context, DomainError, type Node, type Projection, sql } from '#platform'
 import { collects } from './clerks.ts'
@@ -19,13 +19,16 @@ export const followBooks: Projection = {
       await ctx.query(sql`update dues.entry set other_id = ${into}, other_path = ${path} where other_id = ${event.nodeId}`)
     }
   },
-  // Whose book it is is corrected in place; reading the same events again changes nothing.
+  // Ownership is updated in place and replaying events is idempotent, so there is nothing to reset.
   async reset() {},
 }
 
 const lifeOf = (id: string) => sql`hashtextextended(${`life of book ${id}`}, 0)`
 
-/** Who keeps the book of this organisation today: itself, or the one it was merged into; nobody once it is dissolved. That holds until the transaction ends. */
+/**
+ * Returns the current owner of an organisation's ledger: itself, its successor after a merger, or undefined after dissolution. A shared
+ * lock keeps the result valid until the transaction ends.
+ */
 export async function holdKeeper(ctx: Context, id: string): Promise<Node | undefined> {
   await ctx.query(sql`select pg_advisory_xact_lock_shared(${lifeOf(id)})`)
   const node = await findNode(ctx, id)
@@ -36,7 +39,7 @@ export async function holdKeeper(ctx: Context, id: string): Promise<Node | undef
   return merger && holdKeeper(ctx, merger.otherId)
 }
 
-/** Nothing is written into a book in the moment in which it ends. @throws DomainError ENDED */
+/** Locks an active ledger, so that no entry is written while its organisation is being merged or dissolved. @throws DomainError ENDED */
 export async function holdLiving(ctx: Context, { id }: { id: string }): Promise<Node> {
   const keeper = await holdKeeper(ctx, id)
   if (keeper?.id !== id) throw new DomainError('ENDED')
@@ -44,8 +47,8 @@ export async function holdLiving(ctx: Context, { id }: { id: string }): Promise<
 }
 
 /**
- * An organisation that is dissolved has no successor, so its book is empty first, nothing is left to remit, and nothing is on its way. No amount is said: whoever dissolves it is
- * not its clerk.
+ * Lists the dues that block a dissolution. There is no successor, so the ledger must have no balance, nothing to remit and no unconfirmed
+ * transfer. The messages contain no amounts, because the caller is not the clerk.
  */
 export async function moneyLeft(ctx: Context, { id }: { id: string }, isMerged: boolean): Promise<OpenWork> {
   await ctx.query(sql`select pg_advisory_xact_lock(${lifeOf(id)})`)

@@ -1,4 +1,4 @@
-/** Payment providers. The platform never holds money: it writes an order, sends the member to the provider, and believes only what that has signed. */
+/** Payment providers. The platform never holds money: it creates an order, redirects the member, and trusts only signed callbacks. */
 import { timingSafeEqual } from 'node:crypto'
 import { z } from 'zod'
 import type { LocalizedText, Services } from '#platform'
@@ -8,23 +8,23 @@ export interface Signed {
   signature: string
 }
 
-/** A provider's word that an order is paid. */
+/** A provider's confirmation that an order is paid. */
 const Paid = z.object({ orderId: z.uuid(), fen: z.int(), reference: z.string().max(100) })
 export type Paid = z.output<typeof Paid>
 
-/** What a bank or another provider implements. Neither function may wait for another machine: both run inside a transaction. */
+/** The adapter for a bank or other provider. Both functions run inside a transaction, so they must not make network calls. */
 export interface Provider {
   code: string
   words: LocalizedText
-  /** The address at which the member pays. The provider learns the order and its amount, not who pays. */
+  /** Returns the payment URL. The provider receives the order id and amount, but not the payer's identity. */
   payAt(order: { id: string; fen: number }): string
-  /** What a notice says; undefined unless the provider has signed it. */
+  /** Verifies and parses a callback. Returns undefined if the signature is invalid. */
   read(notice: Signed): Paid | undefined
 }
 
 const signer = 'dues-test-provider'
 
-/** The test provider's side: it takes no money, and signs that it has. */
+/** Signs a callback as the test provider, which takes no real money. */
 export function signForTest({ secrets }: Services, paid: Paid): Signed {
   const message = JSON.stringify(paid)
   return { message, signature: secrets.lookup(signer, message).toString('hex') }
@@ -41,5 +41,5 @@ const forTest = ({ secrets }: Services): Provider => ({
   },
 })
 
-/** Those this installation has. A real one is added here; the test provider exists in the demo alone. */
+/** Lists this installation's providers. Add a real provider here. The test provider exists only in demo mode. */
 export const providersOf = (services: Services): Provider[] => (services.demo ? [forTest(services)] : [])

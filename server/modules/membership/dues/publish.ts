@@ -1,4 +1,4 @@
-/** 公布: once a year the members are told what came in and what it was used for. Sums alone, never a name. */
+/** Yearly publication (公布) of dues income and spending to the members. It contains totals only and no names. */
 import { isDeepStrictEqual } from 'node:util'
 import type { z } from 'zod'
 import type { DuesPublication } from '#contract/membership/dues'
@@ -12,7 +12,7 @@ import { type Figures, figuresOf, leftToUse, noSums } from './entries.ts'
 export type Publication = z.output<typeof DuesPublication>
 type Told = Figures & Pick<Publication, 'withheld'>
 
-/** What these organisations have published, the latest year first, and of each year the last word. */
+/** Lists the publications of these organisations, newest year first, with only the latest version of each year. */
 export async function listPublications(ctx: Context, organisationIds: readonly string[]): Promise<Publication[]> {
   const rows = await ctx.query(sql<Omit<Publication, keyof Told> & { figures: Told }>`
     select distinct on (p.year, o.n) ${nameOf(sql`o.id`)} as "organisationName", p.year, p.on_day as "on", p.by_name, p.figures
@@ -27,8 +27,8 @@ export const hasEntries = async (ctx: Context, node: Node, year: number): Promis
   (await ctx.find(sql`select from dues.entry where organisation_id = ${node.id} and ${within(year)} limit 1`)) !== undefined
 
 /**
- * What the members are told. Farmers pay next to nothing, so where one or two pay by their income the sum tells it: then the branch publishes what was
- * allotted and used, and what it collected stands in the sum of its committee.
+ * Calculates the figures to publish. Farmers pay very little, so if only one or two members pay by income, the total reveals their income.
+ * The branch then publishes only allotments and spending, and its collected dues appear in the committee's total.
  */
 async function toTell(ctx: Context, node: Node, year: number): Promise<Told> {
   const when = whenAt(ctx, node)
@@ -42,14 +42,17 @@ async function toTell(ctx: Context, node: Node, year: number): Promise<Told> {
   return { ...figures, withheld: true, opening, kinds, central: 0, closing: opening + leftToUse(kinds) }
 }
 
-/** Have the members been told this year since it ended, and as it stands now? Money may be written down with a day inside it afterwards. */
+/** Checks whether the year was published after it ended and with the current figures. Backdated entries can change the figures later. */
 export async function isTold(ctx: Context, node: Node, year: number): Promise<boolean> {
   const last = (await listPublications(ctx, [node.id])).find((each) => each.year === year)
   if (last === undefined || last.on <= `${year}-12-31`) return false
   return isDeepStrictEqual(last, { ...last, ...(await toTell(ctx, node, year)) })
 }
 
-/** The same figures again change nothing, unless the year has ended since. @throws DomainError NOTHING_ON_RECORD */
+/**
+ * Publishes a year's figures. Repeating it with the same figures has no effect, unless the year has ended since.
+ * @throws DomainError NOTHING_ON_RECORD
+ */
 export async function publish(ctx: Context, node: Node, year: number): Promise<Publication> {
   await advisoryLock(ctx, `book of ${node.id}`)
   if (!(await hasEntries(ctx, node, year)))

@@ -1,4 +1,4 @@
-/** The two pages: a member's own dues, and the book of an organisation. */
+/** Queries for the two dues pages: a member's own dues and an organisation's ledger. */
 import type { getBook, getMyDues } from '#contract/membership/dues'
 import type { ReturnsOf } from '#contract/operation'
 import { apart } from '#modules/directory/members'
@@ -28,7 +28,10 @@ export async function readOwn(ctx: Context, services: Services): Promise<Returns
 
 type Shown = ReturnsOf<typeof getBook>
 
-/** The other officers of the branch learn who has paid until when, since six open months are theirs to talk about; no amount. */
+/**
+ * Lists each member's payment status. Only clerks see amounts. Other officers see the paid-until month, because they must talk to members
+ * with six unpaid months.
+ */
 async function peopleOf(ctx: Context, secrets: Secrets, branch: Node, keeps: boolean): Promise<Shown['people']> {
   const accounts = await accountsAt(ctx, branch)
   const [twins, proposed] = await Promise.all([
@@ -46,7 +49,7 @@ async function peopleOf(ctx: Context, secrets: Secrets, branch: Node, keeps: boo
   }))
 }
 
-/** @throws DomainError KIND_NOT_APPLICABLE */
+/** Loads the ledger page. Balances and entries are included only for clerks. @throws DomainError KIND_NOT_APPLICABLE */
 export async function showBook(ctx: Context, secrets: Secrets, node: Node): Promise<Shown> {
   const [{ clerks: _clerks, ...book }, above] = await Promise.all([readBook(ctx, node), findSuperior(ctx, node)])
   const [people, publications, theirs] = await Promise.all([

@@ -1,4 +1,7 @@
-/** 党费减免 (procedures/membership/duesRelief.ts): its months are counted when it is asked for, and its approval is written beside the assessments. */
+/**
+ * Step hooks for dues relief (党费减免, procedures/membership/duesRelief.ts). The months are fixed when relief is requested, and an
+ * approval is stored with the assessments.
+ */
 import type { StepHooks } from '#modules/core/cases'
 import { domainError, insert } from '#platform'
 import { membersIn, stateOf } from '#procedures'
@@ -8,7 +11,7 @@ import { collects, keepsNone } from './clerks.ts'
 
 export const ofReliefs: Partial<StepHooks> = {
   isOffered: (_ctx, at) => Promise.resolve(collects(at)),
-  // What is offered a month is not compared with the dues: the refusal would tell them to whoever tries.
+  // Do not compare the proposed monthly amount with the assessed dues: the error would let the caller find out the dues by trial.
   async opens(ctx, _services, { organisation }, said) {
     if (organisation !== null && !collects(organisation)) throw keepsNone(organisation)
     const { months = [] } = (await findAccount(ctx, membersIn(said)[0]?.[1].memberId ?? null)) ?? {}

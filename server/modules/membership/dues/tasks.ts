@@ -1,4 +1,4 @@
-/** What the dues put on 今天. No task names a member or says the amount of one. A branch that keeps its dues on paper has none. */
+/** Dues tasks for the Today page (今天). No task shows a member's name or amount. A branch that records dues on paper gets no tasks. */
 import { holds } from '#contract/roles'
 import { findNode } from '#modules/directory/organisations'
 import { type Context, type Node, sql, type Task } from '#platform'
@@ -14,7 +14,7 @@ type Said = Pick<Task, 'title' | 'note' | 'act' | 'href'> & Partial<Pick<Task, '
 const say = (zh: string, en: string) => ({ zh, en })
 const endOf = (month: string) => addDays(`${monthAfter(month)}-01`, -1)
 
-/** The first open month whose day of collection has come. */
+/** Finds the first unpaid month whose collection day has been reached. */
 function openBy(ctx: Context, { day }: Book, { months }: Account): string | undefined {
   const last = Number(dayOf(ctx.now).slice(8)) >= (day ?? 1) ? thisMonth(ctx) : monthAfter(thisMonth(ctx), -1)
   return months.find(({ month, due, paid }) => month <= last && paid < due)?.month
@@ -28,7 +28,7 @@ async function ofMember(ctx: Context): Promise<Said[]> {
   if (own === undefined || home === undefined || !collects(home)) return []
   const book = await readBook(ctx, home)
   const first = openBy(ctx, book, own)
-  // A branch without a clerk takes them on paper, and a clerk ticks their own name.
+  // A branch without a clerk records dues on paper, and a clerk records their own payment.
   if (first === undefined || book.clerks.length === 0 || book.keeps) return []
   const [months, names] = [monthsInWords(first, thisMonth(ctx)), book.clerks.map(({ name }) => name)]
   return [
@@ -68,7 +68,7 @@ async function ofBranch(ctx: Context, branch: Node, book: Book): Promise<Said[]>
       href: '/dues/book?part=collect',
       due: endOf(now),
     },
-    // Once everybody has paid, or money of an earlier month still lies here.
+    // Ask for a remittance once all members have paid, or if money from an earlier month is still in the branch.
     toRemit > (open === 0 ? 0 : Math.max(0, kinds.DUES + kinds.VOLUNTARY)) && toSend(toRemit),
   ]
   return tasks.filter((task) => task !== false)

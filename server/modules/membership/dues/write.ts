@@ -1,4 +1,7 @@
-/** Single entries: a contribution, a remittance or allotment and its arrival, a use, what was held before, and the reversal of a mistake. */
+/**
+ * Writes single ledger entries: voluntary contribution, remittance, allotment, confirmation of receipt, spending, opening balance and
+ * reversal.
+ */
 import type { putEntry } from '#contract/membership/dues'
 import type { BodyOf } from '#contract/operation'
 import { findNode } from '#modules/directory/organisations'
@@ -16,12 +19,12 @@ type Content = Omit<NewEntry, 'id' | 'contentHash'>
 
 const notTheAmount = (zh: string, en: string) => validationError('NOT_THE_AMOUNT', 'body.fen', zh, en)
 
-/** Both sides of a remittance write one after the other. */
+/** Serializes writes by the sender and the recipient of a remittance. */
 const holdRemittance = (ctx: Context, id: string) => advisoryLock(ctx, `remittance ${id}`)
 
 const otherOf = ({ id, path, name }: Node) => ({ otherId: id, otherPath: path, name })
 
-/** @throws DomainError WRONG_STATE when the sender was dissolved: a difference would stand in a book that nobody keeps */
+/** @throws DomainError WRONG_STATE if the sender was dissolved, because a difference would go into a closed ledger */
 async function senderOf(ctx: Context, id: string): Promise<Node> {
   const sender = await holdKeeper(ctx, id)
   if (sender !== undefined) return sender
@@ -87,7 +90,7 @@ async function arrival(ctx: Context, node: Node, { remittanceId, fen, note }: Of
   }
 }
 
-/** An allotment goes to one of those who remit here, and waits there to be checked. */
+/** Returns the recipient of an allotment. It must be an organisation that remits here, and it later confirms receipt. */
 async function receiverOf(ctx: Context, node: Node, { use, toId }: Of<'USED'>): Promise<Partial<Content>> {
   if (use !== 'ALLOTMENT' && toId === undefined) return {}
   const to = (await booksBelow(ctx, node)).find(({ id }) => id === toId)
@@ -169,7 +172,10 @@ function contentOf(ctx: Context, node: Node, asked: Asked): Content | Promise<Co
   return asked.kind === 'CARRIED' ? carried(ctx, node, asked) : reversal(ctx, node, asked)
 }
 
-/** The same again changes nothing. @throws DomainError NOT_FOUND, NOT_ON_ROSTER, NOT_THE_AMOUNT, REASON_NEEDED, WRONG_STATE, SAME_PERSON, ID_TAKEN */
+/**
+ * Validates and records one entry, and sends its notifications. Idempotent.
+ * @throws DomainError NOT_FOUND, NOT_ON_ROSTER, NOT_THE_AMOUNT, REASON_NEEDED, WRONG_STATE, SAME_PERSON, ID_TAKEN
+ */
 export async function write(ctx: Context, node: Node, id: string, asked: Asked): Promise<Entry> {
   await holdLiving(ctx, node)
   await advisoryLock(ctx, `book of ${node.id}`)

@@ -1,4 +1,4 @@
-/** What lies on the table of the meeting: ballots, and the counting sheet, empty or filled in. A ballot bears no number and no mark. */
+/** PDFs for the election meeting: ballots and counting sheets (blank or completed). A ballot has no serial number or identifying mark. */
 import { electedOffices } from '#contract/membership/elections'
 import { type Cell, centred, formatDay, note, type PdfDocument, small } from '#modules/portal/papers'
 import { judgeCount, type Round, toWin } from '#rules'
@@ -37,7 +37,7 @@ export function writeBallot(sheet: PdfDocument, story: Story, round: Round): voi
 
 const signing = ['监票人签名', '计票人签名']
 
-/** For the tellers to fill in by hand. Where the meeting has been counted, it says what it takes to win. */
+/** Writes a blank counting sheet for the tellers. Once attendance is recorded, it also shows the votes needed to win. */
 export function writeEmptySheet(sheet: PdfDocument, story: Story, round: Round): void {
   const names = namesIn(story)
   sheet.title(requestOf(story).whose, `${officeOf(round)}计票单`)

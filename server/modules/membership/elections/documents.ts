@@ -1,4 +1,4 @@
-/** The papers that an election has so far. */
+/** Lists and renders the documents that an election has so far. */
 import type { CaseDetail } from '#modules/core/cases'
 import { electedOffices } from '#contract/membership/elections'
 import { findNode } from '#modules/directory/organisations'
@@ -13,10 +13,10 @@ import { organisationOf } from './people.ts'
 import { newTermOf } from './seat.ts'
 
 interface Paper {
-  /** The id of the entry that gave it, or `method.<id>`, `ballot.MEMBER`, `sheet.MEMBER`. */
+  /** The id of the case entry that produced the document, or `method.<id>`, `ballot.MEMBER`, `sheet.MEMBER`. */
   paper: string
   words: LocalizedText
-  /** Reads what else it says. @returns what writes it */
+  /** Loads any extra data for the document. @returns a function that renders it */
   read(ctx: Context): Promise<(sheet: PdfDocument) => void> | ((sheet: PdfDocument) => void)
 }
 
@@ -25,7 +25,7 @@ const named = (round: Round, zh: string, en: string): LocalizedText => ({
   en: `${en}: ${electedOffices.words[round.office].en}`,
 })
 
-/** Ballots are printed only of candidates who are approved. */
+/** Lists ballots and counting sheets for the coming rounds. They exist only after the candidates are approved. */
 function ahead(whole: CaseDetail): Paper[] {
   const course = courseIn(whole)
   if (course.round === null || !['MEETING', 'SESSION', 'VOTING'].includes(stateOf(whole.life))) return []
@@ -46,7 +46,7 @@ function letterOf(whole: CaseDetail, { id, step, on, nodeId, answers }: CaseDeta
   const read = async (ctx: Context) => {
     const [then, { whose }] = [upTo(whole, id), requestOf(whole)]
     const { title, paragraphs, sums = [] } = write(then, await newTermOf(ctx, await organisationOf(ctx, whole), then))
-    // It may have been decided further up than it was sent.
+    // A higher organisation than the addressee may have made the decision.
     const decided = whole.rows.slice(then.rows.length - 1).find(({ side }) => side === 'superior')?.nodeId
     const superior = (await findNode(ctx, (isReply ? nodeId : decided) ?? whole.offices.get('superior')?.id ?? id))?.name ?? ''
     return (sheet: PdfDocument) => {
@@ -73,7 +73,7 @@ const methodAfter = (then: CaseDetail, entryId: string): Paper => ({
   },
 })
 
-/** What is to be printed now, then the file, the newest first. */
+/** Lists the documents to print now, then the filed documents, newest first. */
 export function papersOf(whole: CaseDetail): Paper[] {
   const sheets = sheetsIn(whole)
   const filed = whole.rows.flatMap((row): Paper[] => {
@@ -91,7 +91,7 @@ export function papersOf(whole: CaseDetail): Paper[] {
   return [...ahead(whole), ...filed.toReversed()]
 }
 
-/** @returns what writes it, outside the transaction @throws DomainError NOT_FOUND */
+/** Loads the data for one document. @returns a function that renders it outside the transaction @throws DomainError NOT_FOUND */
 export async function paperOf(ctx: Context, whole: CaseDetail, which: string): Promise<() => Promise<{ content: Buffer; name: string }>> {
   const found = which === '' ? papersOf(whole)[0] : papersOf(whole).find(({ paper }) => paper === which)
   if (found === undefined) throw new DomainError('NOT_FOUND')

@@ -1,7 +1,7 @@
 /**
- * Elections from the request to the new secretary's first act, and what can go wrong on the way.
+ * Tests elections from the request until the new secretary takes office, including the failure paths.
  *
- * Seen to fail: with the posts left to the security administrator, and with candidates let to approve.
+ * These tests fail if granting the posts is left to the security administrator, or if candidates may approve.
  */
 import { randomUUID } from 'node:crypto'
 import { mkdirSync, writeFileSync } from 'node:fs'
@@ -135,7 +135,7 @@ beforeAll(async () => {
 })
 afterAll(() => testApp.close())
 
-test('a village elects: from the request to the minute in which the posts change hands', async () => {
+test('a village election runs from the request to the reply, which transfers the posts immediately', async () => {
   const names = ['李阿普', '白云芬', '盘文亮', '王伟', '王伟', '邓小梅', '马永福', '罗志明', '普阿诺', '陈金梅', '杨春兰']
   const ids = await register(
     '甲村党支部',
@@ -204,7 +204,7 @@ test('a village elects: from the request to the minute in which the posts change
     })
   await mark('PRESENT_ONSITE', li, bai, pan, wang, otherWang, deng, ma, luo, young)
   await mark('PRESENT_ONLINE', pu)
-  // Eight with a vote are in the room: one short of eleven, and enough of ten.
+  // Eight voters are in the room. That is one short of the quorum for eleven members, but enough for ten.
   expect(await refused(election, 'meet', await headCount(election, [], { agree: 5 }))).toContain(
     '须有9人（五分之四以上：8×5＜11×4），还差1人',
   )
@@ -251,7 +251,7 @@ test('a village elects: from the request to the minute in which the posts change
   expect(await textOf({ ...election, branch: town }, '任职批复')).toContain('同意盘文亮同志任书记')
 })
 
-describe('vectors worked out by hand, through the server and on paper', () => {
+describe('test vectors, checked through the API and in the PDFs', () => {
   const groups = Map.groupBy(
     vectors.counts,
     ({ heads, seats, runoff }) => `${heads[0]} members, ${runoff ? 'a run-off' : `${seats} seats`}`,
@@ -268,7 +268,7 @@ describe('vectors worked out by hand, through the server and on paper', () => {
     const standing = ids.slice(0, runoff ? 4 : agree.length)
     await nominate(election, slate(standing.length === 1 ? [] : standing, ids.slice(0, 1)))
     await meet(election)
-    // Two are elected, and two have just over half.
+    // Two candidates are elected, and two tie with just over half of the votes.
     const half = Math.floor(size / 2) + 1
     if (runoff) await count(election, Object.fromEntries(standing.map((id, n) => [id, n < 2 ? size - 1 : half])))
     const numbered = ids.slice(runoff ? 2 : 0)
@@ -305,7 +305,7 @@ describe('vectors worked out by hand, through the server and on paper', () => {
     await act(election, 'stop', { why: '演练' })
   })
 
-  test('who is expected', async () => {
+  test('approved exclusions reduce the expected attendance', async () => {
     for (const [size, present, consented, agree, expected, mayElect] of vectors.sittings) {
       const { branch, ids } = of(size)
       const election = await begin(branch, size === 3 ? 0 : 3)
@@ -329,7 +329,7 @@ describe('vectors worked out by hand, through the server and on paper', () => {
     }
   })
 
-  test('how many candidates', async () => {
+  test('a slate needs the minimum number of candidates for its seats', async () => {
     const { branch, ids } = of(24)
     for (const [seats, need] of vectors.surpluses) {
       const election = await begin(branch, seats)
@@ -340,7 +340,7 @@ describe('vectors worked out by hand, through the server and on paper', () => {
     }
   })
 
-  test('how many elect, meet, admit and pass, in a branch that grows', async () => {
+  test('the thresholds for electing, meeting, admitting and passing depend on the branch size', async () => {
     const branch = await actingAt('RECORDER', '渐增党支部', { name: '白记录' })
     const { person } = branch
     const ids: string[] = []
@@ -366,7 +366,7 @@ describe('vectors worked out by hand, through the server and on paper', () => {
       await person.call(meetings.startGathering, { params, body: { at } })
       const printed = async (kind: 'MINUTES' | 'RESOLUTIONS') =>
         readPdf((await person.ask(getPaper, { params, query: { kind } })).body as Buffer).text
-      /** All who are there agree. */
+      /** Records a vote in which all members present agree. */
       const votes = async (present: number) => {
         const rows = ids.slice(0, present).map((memberId) => ({ memberId, state: 'PRESENT_ONSITE' as const, deviceAt: at }))
         const { version } = await person.call(putAttendance, { params, body: { rows } })
@@ -383,7 +383,7 @@ describe('vectors worked out by hand, through the server and on paper', () => {
     }
   })
 
-  test('the order of names', async () => {
+  test('a ballot lists names in stroke order', async () => {
     const { branch, ids } = of(40)
     const election = await begin(branch, 3)
     await nominate(election, slate(ids.slice(0, 20).toReversed(), ids.slice(0, 1)))
@@ -393,8 +393,8 @@ describe('vectors worked out by hand, through the server and on paper', () => {
   })
 })
 
-describe('bad luck', () => {
-  test('a winner refuses, another dies before the reply, and the committee stays smaller', async () => {
+describe('special cases', () => {
+  test('the committee is reduced after one winner declines and another dies before the reply', async () => {
     const { branch, ids } = of(24)
     const [a = '', b = '', c = '', d = '', e = '', f = '', g = ''] = ids
     const refuser = await actingAt('MEMBER', '24人党支部', { name: '赵零', memberId: a })
@@ -402,7 +402,7 @@ describe('bad luck', () => {
     await nominate(election, slate([a, b, c, d, e, f], [a], [b]))
     await meet(election)
     await count(election, { [a]: 24, [b]: 24, [c]: 24, [d]: 24, [e]: 14, [f]: 10 })
-    // The one who lost does not move up, and alone is too few for a ballot.
+    // The losing candidate is not promoted, and one candidate is too few for a ballot.
     expect(await act(election, 'decline', { leaving: { memberId: a, reason: 'REFUSES' } })).toBe('NOMINATING')
     expect((await refuser.person.call(listNotifications, { query: {} })).items.map(({ title }) => title.zh)).toContain(
       '已记下：您退出这次选举',
@@ -430,7 +430,7 @@ describe('bad luck', () => {
       ['委员', g],
     ])
 
-    // Later the secretary dies too: one seat is filled, and the deputy becomes secretary of the same term.
+    // Later the secretary dies too. A by-election fills one seat, and the deputy becomes secretary for the same term.
     await dies(c)
     const second = await begin(branch, 1, { what: 'BY_ELECTION' })
     expect(await refused(second, 'nominate', slate([d, f], [b]))).toContain('已经在任')
@@ -453,7 +453,7 @@ describe('bad luck', () => {
     expect(await refused(third, 'nominate', slate([], [])), 'an election of nobody').toContain('请提名副书记候选人')
   })
 
-  test('whoever is a candidate approves nothing, and a void election begins again', async () => {
+  test('a candidate cannot approve any step, and an annulled election restarts at nomination', async () => {
     const { branch, ids } = of(11)
     const [cadre = ''] = ids
     const candidate = await actingAt('COMMITTEE_ADMIN', '甲镇党委', { name: '赵零', memberId: cadre })
@@ -473,7 +473,7 @@ describe('bad luck', () => {
     await act(election, 'stop', { why: '另行安排' })
   })
 
-  test('a branch is merged in the middle: the election ends, and its members elect where they belong now', async () => {
+  test("a merger ends the branch's running election, and its members vote in their new branch", async () => {
     const { branch, ids } = of(5)
     const election = await begin(branch, 0)
     await nominate(election, slate([], ids.slice(0, 1)))
@@ -492,7 +492,7 @@ describe('bad luck', () => {
     expect((await termAt(of(11).branch))?.seats[0]).toMatchObject({ role: '书记', memberId: ids[0] })
   })
 
-  test('who is appointed, and a villagers’ committee, hold no election here', async () => {
+  test('appointed bodies and villagers’ committees cannot hold an election', async () => {
     const county = await testApp.signIn('ORG_DEPARTMENT', '甲县委', { name: '何部长' })
     const asked = { what: 'TERM', meetOn: today, seats: 3, deputy: false }
     for (const name of ['指挥部临时党支部', '园区党工委', '局党组']) {
@@ -509,7 +509,7 @@ describe('bad luck', () => {
   })
 })
 
-test('no post goes to a number that one person alone has chosen', async () => {
+test('a post is not granted to a phone number that only one person has verified', async () => {
   const at = '乙村党支部'
   const [secretaryPhone, recorderPhone, outgoing, ofTown] = ['19800000071', '19800000072', '19800000073', '19800000074']
   const said = [memberBody({ name: '岩当选', phone: secretaryPhone }), memberBody({ name: '岩组织', phone: recorderPhone })]
@@ -521,7 +521,7 @@ test('no post goes to a number that one person alone has chosen', async () => {
       params: { organisationId: branch.at.id, memberId: ids[n] ?? '' },
       body: memberBody({ ...said[n], phone, version }),
     })
-  // Before anything is asked for, the secretary lets himself in as the one, and whoever replies prepares to be the other.
+  // Before the request, the old secretary takes over the winner's sign-in, and the approver sets the future recorder's number.
   await renumber(branch, 0, outgoing, 1)
   const intruder = await testApp.signIn('MEMBER', at, { name: '岩当选', memberId: winner, phone: outgoing })
   await renumber(town, 1, ofTown, 1)
@@ -542,8 +542,8 @@ test('no post goes to a number that one person alone has chosen', async () => {
   expect(await postsAt(branch)).toContain('岩当选 BRANCH_SECRETARY')
 })
 
-// The last of this file: the clock goes to the year of the vectors.
-test('the days that were worked out by hand: early and later by a year at most', async () => {
+// This test must be last because it moves the clock to the year of the test vectors.
+test('an election can be brought forward or postponed by at most one year', async () => {
   setClock('2028-11-01T04:00:00Z')
   town = await actingAt('COMMITTEE_ADMIN', '甲镇党委', { name: '周丽萍' })
   const branch = await actingAt('RECORDER', '40人党支部', { name: '白记录' })

@@ -1,4 +1,4 @@
-/** An election as its entries tell it. What the roster said at a step is `noted` with that step, so that its papers never change. */
+/** Derives an election's state from its case entries. Each step stores a roster snapshot in `noted`, so its documents never change. */
 import type { z } from 'zod'
 import type { EntryRow, CaseDetail } from '#modules/core/cases'
 import type { Consent, Duties, ElectionOutlook, HeadCount, Leaving, Nomination, Tally } from '#contract/membership/elections'
@@ -17,7 +17,7 @@ export interface Request {
   reason?: string
 }
 
-/** What each step holds; others hold what their forms say. */
+/** The answers stored by each step. Other steps store only their form fields. `whose` is the organisation's name. */
 export interface Said {
   open: Request & { whose: string; noted: Pick<Outlook, 'term' | 'full' | 'isFree' | 'isBranch'> & { plan: Plan; names: Names } }
   nominate: { noted: z.output<typeof Nomination> & { names: Names } }
@@ -48,13 +48,13 @@ export const saidLast = <K extends keyof Said>(story: Story, step: K): Said[K] |
 
 export const requestOf = ({ rows }: Story): Said['open'] => rows[0]?.answers as unknown as Said['open']
 
-/** As it stood after one of its entries. */
+/** Returns the history up to and including one entry. */
 export const upTo = <S extends Story>(story: S, entryId: string): S => ({
   ...story,
   rows: story.rows.slice(0, story.rows.findIndex(({ id }) => id === entryId) + 1),
 })
 
-/** An election keeps the rules of the day on which it was asked for. */
+/** An election uses the rules in force on the day of its request. */
 export const whenOf = ({ county, openedOn }: Story): RuleContext => ({ on: openedOn, at: county })
 
 export const namesIn = ({ rows }: Story): Names =>
@@ -83,7 +83,7 @@ export const courseIn = (story: Story): Course =>
     whenOf(story),
   )
 
-/** Every count with the meeting at which it was cast, and whether it still stands. */
+/** Lists every vote count with its meeting. `struck` marks a count that was cancelled later. */
 export function sheetsIn(story: Story): (Said['count'] & { entryId: string; met: Said['meet']; struck: boolean })[] {
   let standing: string[] = []
   for (const { id, step } of story.rows)

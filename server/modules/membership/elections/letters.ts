@@ -1,4 +1,4 @@
-/** 请示, 报告 and 批复, each as things stood when its step was taken. */
+/** Texts of requests (请示), reports (报告) and replies (批复). Each uses the election's state at the time of its step. */
 import { dropOutReasons, electedOffices, exclusionReasons } from '#contract/membership/elections'
 import type { TermHeld } from '#modules/directory/organisations'
 import { formatDay } from '#modules/portal/papers'
@@ -9,14 +9,14 @@ import { adviceOn } from './request.ts'
 import { seatsIn } from './seat.ts'
 
 interface Letter {
-  /** 关于……的请示 */
+  /** For example 关于……的请示. */
   title: string
   paragraphs: string[]
-  /** In small print below it: how its days and numbers come about. */
+  /** Footnotes that explain how the dates and numbers were calculated. */
   sums?: string[]
 }
 
-/** @param term the one that a reply begins */
+/** @param term the new term that the final reply starts */
 type Write = (story: Story, term: TermHeld) => Letter
 
 const matterOf = (story: Story) => ({ TERM: '换届选举', BY_ELECTION: '补选', EXTENSION: '延期换届' })[requestOf(story).what]
@@ -66,7 +66,7 @@ function candidatesOf(story: Story): string[] {
   return electedOffices.flatMap((office) => {
     const ids = nominated?.candidates[office] ?? []
     const order = office === 'MEMBER' ? '（按姓氏笔画为序）' : ''
-    // The request may have asked for a deputy.
+    // The request may have planned a deputy for whom no candidate was nominated.
     if (ids.length === 0) return office === 'DEPUTY' && courseIn(story).open.DEPUTY > 0 ? ['这次不提名副书记候选人，副书记暂缺。'] : []
     return [`${electedOffices.words[office].zh}候选人${ids.length}名${order}：${ids.map((id) => names[id]).join('、')}。`]
   })
@@ -94,7 +94,7 @@ const consent: Write = (story) => {
   }
 }
 
-/** 选举办法, for the meeting to adopt before it votes. */
+/** Builds the text of the election method (选举办法), which the meeting adopts before it votes. */
 export function methodOf(story: Story): string[] {
   const [course, when] = [courseIn(story), whenOf(story)]
   const ruled = (id: string) => rule(id, when).name_zh
@@ -166,7 +166,7 @@ const reply: Write = (story, { seq, startOn, nominalEndOn, seats }) => {
   return { title: `关于${matterOf(story)}结果的批复`, paragraphs }
 }
 
-/** By the step that gives it. */
+/** The letter that each step produces. */
 export const letters: Readonly<Record<string, { zh: string; en: string; write: Write; isReply?: true }>> = {
   open: { zh: '请示', en: 'Request', write: request },
   approve: { zh: '请示的批复', en: 'Reply to the request', write: approval, isReply: true },

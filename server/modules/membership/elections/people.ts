@@ -1,4 +1,7 @@
-/** Who can vote and be elected on a day, who casts the next ballot, and who has come. Nothing of it is asked: it is the roster and the roll of that day. */
+/**
+ * Determines who can vote and be elected on a day, who votes in the next round, and who is present. All of it comes from that day's roster
+ * and attendance record, not from user input.
+ */
 import type { z } from 'zod'
 import type { CaseDetail } from '#modules/core/cases'
 import type { Election } from '#contract/membership/elections'
@@ -15,7 +18,10 @@ export async function organisationOf(ctx: Context, { organisationId }: CaseDetai
   return node
 }
 
-/** Those with a vote, in stroke order. Two of one name are told apart by their groups, else by when they joined: a ballot tells nobody's age. */
+/**
+ * Lists members with voting rights in stroke order. Identical names are distinguished by group, or else by month of joining, so that a
+ * ballot does not reveal ages.
+ */
 export async function electableOn(ctx: Context, node: Node, day: string): Promise<{ ids: string[]; names: Names }> {
   const roster = (await rosterOf(ctx, node, { day })).filter(({ hasVote }) => hasVote)
   const groups = await apart(ctx, node.county, roster, false)
@@ -31,6 +37,7 @@ export async function electableOn(ctx: Context, node: Node, day: string): Promis
   return { ids: named.map(([id]) => id), names: Object.fromEntries(named) }
 }
 
+/** Lists the voters, possible write-in candidates (`others`) and attendance for the next round on a given day. */
 export async function dayIn(
   ctx: Context,
   node: Node,
@@ -48,10 +55,10 @@ export async function dayIn(
   return { on, electable: ids, electors, others, gathering: gathering ?? null, names }
 }
 
-/** The day for which candidates are named. */
+/** Returns the day on which candidates must be eligible: the planned meeting day, or today if that has passed. */
 export const plannedDay = (ctx: Context, whole: CaseDetail): string => [dayOf(ctx.now), requestOf(whole).meetOn ?? ''].toSorted()[1] ?? ''
 
-/** Those of these people who cannot be elected on that day, each in a sentence. */
+/** Returns a message for each of these members who cannot be elected on that day. */
 export async function goneOf(
   ctx: Context,
   node: Node,
@@ -75,7 +82,7 @@ export const dropOut: LocalizedText = {
   en: 'the organisation notes it under “Somebody drops out” and fills the place.',
 }
 
-/** A roll that was corrected after the count may show that too few had come. */
+/** Lists meetings that no longer have a quorum because their attendance was corrected after the count. */
 export async function shortRolls(ctx: Context, node: Node, whole: CaseDetail): Promise<LocalizedText[]> {
   const meetings = new Map(
     sheetsIn(whole).flatMap(({ struck, met: { noted } }) =>

@@ -1,4 +1,4 @@
-/** An election as its pages read it. */
+/** Loads and serializes an election for its pages. */
 import type { z } from 'zod'
 import { readAt, type CaseDetail } from '#modules/core/cases'
 import type { Election } from '#contract/membership/elections'
@@ -13,7 +13,7 @@ import { adviceOn } from './request.ts'
 import { toAskFor, toBewareOf } from './seat.ts'
 import { obstaclesOf } from './steps.ts'
 
-/** For those who may read its case. @throws DomainError NOT_FOUND, WRONG_STATE, ENDED */
+/** Loads an election case that the caller may read, and audits the read. @throws DomainError NOT_FOUND, WRONG_STATE, ENDED */
 export async function readElection(ctx: Context, services: Services, at: Node, caseId: string): Promise<CaseDetail> {
   const { whole } = await readAt(ctx, services, at, caseId)
   if (whole.procedure !== 'election') throw domainError('WRONG_STATE', '这个办件不是换届选举。', 'This case is no election.')
@@ -22,7 +22,7 @@ export async function readElection(ctx: Context, services: Services, at: Node, c
   return whole
 }
 
-/** The day of the meeting that is sitting, or that most likely comes next. */
+/** Returns the date of the current meeting, or the most likely date of the next one. */
 async function usualDay(ctx: Context, node: Node, whole: CaseDetail, { next, sitting }: Course): Promise<string> {
   const [today, planned] = [dayOf(ctx.now), requestOf(whole).meetOn ?? '']
   const before = saidLast(whole, 'meet')?.sitting.on

@@ -1,4 +1,4 @@
-/** 请示: who may ask for an election, and for which. */
+/** Validates an election request (请示): which organisations may make one, and for which kind of election. */
 import { findTerm, whyNoElection } from '#modules/directory/organisations'
 import { domainError, type Context, advisoryLock, type Node, type LocalizedText, sql, validationError } from '#platform'
 import { committeeAdvice, dayOf, electionTiming, extensionOf, leastCandidates, type Plan, type RuleContext } from '#rules'
@@ -8,9 +8,13 @@ import { electableOn } from './people.ts'
 const say = (zh: string, en: string): LocalizedText => ({ zh, en })
 const at = (key: string, { zh, en }: LocalizedText) => validationError('INVALID', `body.answers.${key}`, zh, en)
 
-/** Seats that make a committee. */
+/** A seat other than secretary or deputy means that the organisation has a committee. */
 const isOfCommittee = ({ role }: { role: string }) => role !== '书记' && role !== '副书记'
 
+/**
+ * Loads the facts needed to request an election. `isFree` means that no timing rule applies, because a term, its seats or a required
+ * committee is missing.
+ */
 export async function outlookOf(ctx: Context, node: Node): Promise<Outlook> {
   const today = dayOf(ctx.now)
   const [term, running, { ids }] = await Promise.all([
@@ -40,7 +44,10 @@ export async function outlookOf(ctx: Context, node: Node): Promise<Outlook> {
   }
 }
 
-/** What the first entry keeps beside the answers. @throws DomainError WRONG_STATE, INVALID with the question */
+/**
+ * Validates a request and returns the snapshot that the first entry stores with the answers.
+ * @throws DomainError WRONG_STATE, or INVALID with the path of the field
+ */
 export async function noteRequest(ctx: Context, node: Node, request: Request): Promise<Said['open']['noted']> {
   await advisoryLock(ctx, `election ${node.id}`)
   const outlook = await outlookOf(ctx, node)
@@ -111,7 +118,7 @@ function refusePlan(
     )
 }
 
-/** What the rules say of a request, for whoever answers it. */
+/** Lists the rules that apply to a request, as advice for the approver. */
 export function adviceOn(
   { what, meetOn = '', until = '', noted: { term, full, isFree, isBranch, plan } }: Said['open'],
   when: RuleContext,

@@ -1,4 +1,4 @@
-/** What the superior's answer does: the term, its seats and the posts on the platform, in the transaction of the reply. */
+/** Applies the superior's reply: writes the term, its seats and the platform posts in the same transaction. */
 import { type EntryRow, moveByItself, readCaseDetail, type CaseDetail } from '#modules/core/cases'
 import { isCommittee } from '#contract/roles'
 import { listRenumbered, phoneOf } from '#modules/directory/members'
@@ -21,7 +21,7 @@ import { addYears, type Course } from '#rules'
 import { courseIn, namesIn, requestOf, saidLast, type Story, whenOf } from './history.ts'
 import { organisationOf } from './people.ts'
 
-/** One seat for each who was elected, from the day of their election: the secretary first, then the deputy. */
+/** Returns one seat per elected member, starting on their election day. The secretary comes first, then the deputy. */
 export function seatsIn(story: Story, { elected }: Course): SeatHeld[] {
   const [names, duties] = [namesIn(story), saidLast(story, 'report')?.duties ?? []]
   const source = requestOf(story).what === 'TERM' ? 'ELECTED' : 'BY_ELECTION'
@@ -35,10 +35,10 @@ export function seatsIn(story: Story, { elected }: Course): SeatHeld[] {
     })
 }
 
-/** The seats that come with a post, and the answer of the reply that holds the number for it. */
+/** The seats that come with a post, each with the reply's answer key for the holder's phone number. */
 const numberFor: Readonly<Record<string, string>> = { 书记: 'secretaryPhone', 组织委员: 'recorderPhone' }
 
-/** Whom whoever replies asks for their numbers. */
+/** Lists reminders for the approver to ask the new post holders for their phone numbers in person. */
 export const toAskFor = (node: Node, whole: CaseDetail): LocalizedText[] =>
   seatsIn(whole, courseIn(whole))
     .filter(({ role }) => !isCommittee(node) && role in numberFor)
@@ -47,7 +47,10 @@ export const toAskFor = (node: Node, whole: CaseDetail): LocalizedText[] =>
       en: `Ask ${name} in person for their number, not the roster, and give it with the reply: the post goes to it. Without it, the security administrator gives the post later.`,
     }))
 
-/** Every seat confirms records, with a post or without: whoever replies is told of numbers that one person alone has changed. */
+/**
+ * Warns the approver about phone numbers that one person changed without review. It covers seats without a post too, because every seat
+ * holder can confirm records.
+ */
 export async function toBewareOf(ctx: Context, whole: CaseDetail): Promise<LocalizedText[]> {
   const seated = seatsIn(whole, courseIn(whole)).map(({ memberId }) => memberId)
   return (await listRenumbered(ctx, seated)).map(({ name, phoneMasked }) => ({
@@ -57,8 +60,8 @@ export async function toBewareOf(ctx: Context, whole: CaseDetail): Promise<Local
 }
 
 /**
- * Whose number two people have given: one wrote it into the file, and whoever replies has heard it from the member.
- * @throws DomainError INVALID where the two differ, or are one person
+ * Returns the members whose phone number two people have verified: one entered it in the record, and the approver got it from the member.
+ * @throws DomainError INVALID if the numbers differ, or if the approver also entered the recorded number
  */
 async function vouchedFor(ctx: Context, { identity, secrets }: Services, seats: readonly SeatHeld[], said: Answers): Promise<string[]> {
   const vouched: string[] = []
@@ -82,7 +85,7 @@ async function vouchedFor(ctx: Context, { identity, secrets }: Services, seats: 
   return vouched
 }
 
-/** A new term begins on the day of its first election. */
+/** Builds the new term. It starts on the day its first member was elected. */
 export async function newTermOf(ctx: Context, node: Node, story: Story): Promise<TermHeld> {
   const course = courseIn(story)
   const { kind, sector } = await getOrganisation(ctx, node.id)
@@ -110,7 +113,7 @@ export async function follow(ctx: Context, services: Services, whole: CaseDetail
   await seatElected(ctx, services, node, { id: entry.id, documentNo, term, vouched })
 }
 
-/** Nobody is written out of an election without hearing of it. */
+/** Notifies a member who was recorded as declining, so that they cannot be removed from an election without knowing. */
 async function tellWhoLeft(ctx: Context, whole: CaseDetail, { id }: EntryRow): Promise<void> {
   const leaving = saidLast(whole, 'decline')?.leaving
   if (leaving?.reason !== 'REFUSES') return
@@ -128,7 +131,7 @@ async function tellWhoLeft(ctx: Context, whole: CaseDetail, { id }: EntryRow): P
   })
 }
 
-/** An election ends with its organisation: its members elect where they belong now. */
+/** Ends the open elections of merged or dissolved organisations. Their members vote in their new organisation. */
 export const endLapsed = (services: Services): Job => ({
   name: 'elections.endLapsed',
   async steps(within) {

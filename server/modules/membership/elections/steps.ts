@@ -1,4 +1,4 @@
-/** What each step of an election must hold, and what is noted with it. */
+/** Step hooks of an election: validates each step and builds the snapshot (`noted`) stored with it. */
 import type { z } from 'zod'
 import type { StepHooks, CaseDetail } from '#modules/core/cases'
 import { Consent, Duties, HeadCount, Leaving, Nomination, Tally } from '#contract/membership/elections'
@@ -80,7 +80,9 @@ function consent({ ctx, whole, said }: At): void {
     throw amiss('consent.excluded', say('只能同意请示里写到的人。', 'Consent is given only for those whom the request names.'))
 }
 
-/** A meeting is held after the candidates were approved and after the meeting before it, and no earlier than was approved. */
+/**
+ * Checks the meeting date. It must not precede the approval of the candidates or the previous vote, and an early election needs approval.
+ */
 function refuseDay({ ctx, whole }: At, on: string): void {
   const { what, meetOn = '', noted } = requestOf(whole)
   const first = [saidLast(whole, 'consent')?.consent.on ?? '', ...courseIn(whole).elected.map((one) => one.on)].toSorted().at(-1) ?? ''
@@ -180,7 +182,7 @@ function report({ course, said }: At): void {
     )
 }
 
-/** What stands in the way of the step for which the case waits. */
+/** Lists the problems that block the next step of the case. */
 export async function obstaclesOf(ctx: Context, node: Node, whole: CaseDetail, course: Course): Promise<LocalizedText[]> {
   const [state, today] = [stateOf(whole.life), dayOf(ctx.now)]
   if (whole.closedOn !== null) return []
@@ -203,7 +205,7 @@ export async function obstaclesOf(ctx: Context, node: Node, whole: CaseDetail, c
 }
 
 const checks: Readonly<Record<string, (at: At) => unknown>> = { nominate, consent, meet, count, reduce, decline, report }
-/** These lead on; the others lead back or out, and are open whatever stands in the way. */
+/** Steps that move the election forward. The other steps go back or end it, and are never blocked. */
 const onwards = ['approve', 'nominate', 'consent', 'meet', 'count', 'report', 'reply']
 const longestNumber = 40
 
@@ -218,7 +220,7 @@ async function brings(ctx: Context, whole: CaseDetail, taken: string, said: Answ
   const then = { ...whole, rows: [...whole.rows, { id: '', step, on: dayOf(ctx.now), answers: { ...said, noted } }] }
   const { next, mayReduce, mayStrike, elected } = courseIn(then)
   const names = namesIn(then)
-  // Whoever stands or has votes decides nothing here.
+  // Naming the candidates and elected members in the case prevents them from approving its steps.
   const standing = [...Object.values(saidLast(then, 'nominate')?.noted.candidates ?? {}).flat(), ...elected.map(({ memberId }) => memberId)]
   const named = [...new Set(standing)].map((memberId) => ({ memberId, name: names[memberId] ?? '' }))
   const known = { noted, named, next, mayStrike, mayReduce: mayReduce !== null, counted: saidLast(then, 'count') !== undefined }

@@ -1,4 +1,4 @@
-/** What both procedures ask: whom a case is about, and what the branch has voted. */
+/** Checks shared by the `standing` and `disposition` procedures: the member that a case is about, and the branch's vote. */
 import type { CaseDetail } from '#modules/core/cases'
 import { passedSince } from '#modules/party-life/meetings'
 import { holdsMembers, listEver, readStanding, type StandingNow } from '#modules/directory/members'
@@ -8,11 +8,11 @@ import { addMonths, dated, isAgainst, namedIn } from '#rules'
 
 export const memberIn = (answers: Answers): Member => answers['member'] as Member
 
-/** A temporary branch disposes of nobody. Source: ORG-TEMP-LIMITS. */
+/** A temporary branch cannot use these procedures. Source: ORG-TEMP-LIMITS. */
 export const isOffered = async (_ctx: Context, { kind }: Node): Promise<boolean> => holdsMembers(kind) && kind !== 'TEMP_BRANCH'
 
 /**
- * The member of a case that is about to be opened. One of its kind at a time, so that two do not overtake each other.
+ * Loads the member for a new case. A member may have only one open case per procedure, so that two decisions cannot conflict.
  * @throws DomainError KIND_NOT_APPLICABLE, NOT_ON_ROSTER, WRONG_STATE
  */
 export async function subjectOfNew(ctx: Context, branch: Node | null, procedure: string, said: Answers): Promise<StandingNow> {
@@ -26,7 +26,7 @@ export async function subjectOfNew(ctx: Context, branch: Node | null, procedure:
   await advisoryLock(ctx, `${procedure} ${memberId}`)
   const member = await readStanding(ctx, branch.county, memberId)
   if (member?.organisationId !== branch.id) throw new DomainError('NOT_ON_ROSTER')
-  // A death waits for nothing else.
+  // A death can be recorded even while another case is open.
   const other =
     said['what'] === 'DIED'
       ? undefined
@@ -37,12 +37,14 @@ export async function subjectOfNew(ctx: Context, branch: Node | null, procedure:
   throw validationError('WRONG_STATE', 'body.answers.member', zh, `One about ${name} is still open (…${end}). Finish or withdraw it first.`)
 }
 
-/** SQL: from and where of the open cases `k` of these kinds about a member. */
+/** Builds the FROM and WHERE clauses for a member's open cases `k` in these procedures. */
 export const openAbout = (county: string, procedures: readonly string[], memberId: unknown) => sql`
   from cases.concerned c join cases.case k on k.county = c.county and k.id = c.case_id
   where k.county = ${county} and c.member_id = ${memberId} and k.procedure = any(${procedures}::text[]) and k.closed_on is null`
 
-/** Nobody moves away from what is being decided about them. It is not told what that is. @throws DomainError WRONG_STATE */
+/**
+ * Blocks a transfer while a decision about the member is pending. The error does not reveal the subject. @throws DomainError WRONG_STATE
+ */
 export async function refuseUndecided(ctx: Context, county: string, memberId: string): Promise<void> {
   const open = await ctx.find(sql<{ end: string }>`
     select right(k.number, 4) as "end" ${openAbout(county, ['standing', 'disposition'], memberId)} limit 1`)
@@ -54,7 +56,10 @@ export async function refuseUndecided(ctx: Context, county: string, memberId: st
   )
 }
 
-/** The member of a case as they stand now; after a merger or a split that is in another branch. @throws DomainError WRONG_STATE out of the caller's reach */
+/**
+ * Loads the current status of a case's member, who may be in another branch after a merger or split.
+ * @throws DomainError WRONG_STATE if the member is outside the caller's scope
+ */
 export async function subjectOf(ctx: Context, { county, life }: CaseDetail): Promise<StandingNow> {
   const { memberId, name } = memberIn(life.answers)
   const member = await readStanding(ctx, county, memberId)
@@ -66,10 +71,13 @@ export async function subjectOf(ctx: Context, { county, life }: CaseDetail): Pro
   )
 }
 
-/** A meeting that was held before the case was written down counts, within so many months. */
+/** A meeting held up to this many months before the case was opened still counts. */
 export const monthsBack = 3
 
-/** What a title says of each measure. Whoever is asked to resign has not wished it: that takes a hearing and the department. */
+/**
+ * The standard resolution title and a matching pattern for each measure. RESIGN must not match 劝: asking a member to resign needs a
+ * hearing and the organisation department's approval.
+ */
 const measures = {
   MEND: (name: string) => [`对${name}限期改正`, /限期改正(?!.*(退党|除名))/],
   RESIGN: (name: string) => [`同意${name}退党`, /^[^劝]*退党(?!.*除名)/],
@@ -81,10 +89,10 @@ export type Measure = keyof typeof measures
 const cited = ({ heldOn, title }: { heldOn: string; title: string }) => `${dated(heldOn).zh}支部党员大会通过“${title}”`
 
 /**
- * What a confirmed meeting of all members has passed last about them, in a sentence: it is not typed again. Its title names nobody else, and where there is a
- * namesake it has the end of the number of the case.
- * @param since the first day on which it could be voted
- * @throws DomainError WRONG_STATE
+ * Describes the latest resolution on this measure that a confirmed general meeting passed, so that users need not re-enter it. Its title
+ * must name only this member, plus the end of the case number if another member has the same name.
+ * @param since the earliest valid date of the vote
+ * @throws DomainError WRONG_STATE if there is no such resolution
  */
 export async function voteOn(
   ctx: Context,
@@ -112,7 +120,9 @@ export async function voteOn(
   )
 }
 
-/** A record can be corrected after it was confirmed, so the vote is looked at again before anything follows from it. @throws DomainError WRONG_STATE */
+/**
+ * Checks again that the resolution passed before acting on it, because a confirmed record can be amended. @throws DomainError WRONG_STATE
+ */
 export async function mustStillHold(ctx: Context, { county, organisationId, life, openedOn }: CaseDetail): Promise<void> {
   const said = life.answers['vote']
   const vote = isSentence(said) ? said.zh : said
@@ -126,6 +136,6 @@ export async function mustStillHold(ctx: Context, { county, organisationId, life
   )
 }
 
-/** By which the ledger names the paper of a case. */
+/** Formats the reference to the case's document for the ledger of member changes. */
 export const paperOf = ({ defined, number, rows }: CaseDetail): string =>
   `${defined.states[rows.at(-1)?.state ?? '']?.paper?.zh ?? ''} ${number}`

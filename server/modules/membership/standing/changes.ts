@@ -1,4 +1,7 @@
-/** 党籍和状态变动: whether its time has come, and what it does once it is on record or approved. */
+/**
+ * Step hooks for membership status changes (党籍和状态变动): checks waiting periods, and applies the change once it is recorded or
+ * approved.
+ */
 import type { StepHooks } from '#modules/core/cases'
 import { lastAttended } from '#modules/party-life/meetings'
 import { canHappen, changeStanding, type Decision, letRightsRest, type StandingNow } from '#modules/directory/members'
@@ -7,7 +10,7 @@ import { type Answers, stateOf } from '#procedures'
 import { abroadSuspensionFrom, addMonths, type Deadline, formatDay, dayOf, droppedOutFrom, removalFrom, suspensionFrom } from '#rules'
 import { isOffered, memberIn, monthsBack, mustStillHold, paperOf, subjectOf, subjectOfNew, voteOn } from './about.ts'
 
-/** `SUSPENDED` of `SUSPENDED_LOST`: the answer says the reason too. */
+/** Removes the reason from the answer: `SUSPENDED_LOST` becomes `SUSPENDED`. */
 const kindOf = (what: string) => what.replace(/^(SUSPENDED|REMOVED)_.*/, '$1') as Decision['kind'] | 'RIGHTS_REST'
 
 const refusal = (zh: string, en: string) => validationError('WRONG_STATE', 'body.answers.what', zh, en)
@@ -17,7 +20,9 @@ function must<T>(known: T | null | false, zh: string, en: string): T {
   return known
 }
 
-/** The first day on which it can be decided, where a time must pass. @throws DomainError WRONG_STATE when that time has not even begun */
+/**
+ * Calculates the earliest decision date of a change with a waiting period. @throws DomainError WRONG_STATE if the period has not started
+ */
 function firstDay(member: StandingNow, said: Answers, county: string): Deadline | undefined {
   const lost = () =>
     must(member.lostContactSince, '还没有登记失去联系，请先登记。', 'Lost contact is not on record; write that down first.')
@@ -53,7 +58,10 @@ function firstDay(member: StandingNow, said: Answers, county: string): Deadline 
   }
 }
 
-/** Asked when it is written down and again when it is approved: somebody may have been found meanwhile. @throws DomainError WRONG_STATE */
+/**
+ * Validates a change. It runs on opening and again on approval, because a lost member may be found in between.
+ * @throws DomainError WRONG_STATE
+ */
 function judge(member: StandingNow, said: Answers, county: string, today: string): Deadline | undefined {
   const kind = kindOf(String(said['what']))
   const { name } = memberIn(said)
@@ -79,7 +87,10 @@ function judge(member: StandingNow, said: Answers, county: string, today: string
   return first
 }
 
-/** The months run from the last contact, and a meeting to which they came is one. @throws DomainError DATES_DISAGREE */
+/**
+ * Rejects a lost-contact date before the member's last attended meeting, because attendance counts as contact.
+ * @throws DomainError DATES_DISAGREE
+ */
 async function mustBeLost(ctx: Context, county: string, { memberId, name, lostContactSince }: StandingNow, said: Answers): Promise<void> {
   const since = said['what'] === 'LOST_CONTACT' ? String(said['on']) : said['what'] === 'SUSPENDED_LOST' ? lostContactSince : null
   const seen = since === null ? null : await lastAttended(ctx, county, memberId)

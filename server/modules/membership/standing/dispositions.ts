@@ -1,4 +1,7 @@
-/** 组织处置: the vote is read from the minutes, and the membership ends on the day the decision is announced. */
+/**
+ * Step hooks for dispositions (组织处置). The vote is read from the meeting record, and membership ends on the day the decision is
+ * announced.
+ */
 import type { StepHooks } from '#modules/core/cases'
 import { canHappen, changeStanding } from '#modules/directory/members'
 import { domainError, validationError } from '#platform'
@@ -11,7 +14,7 @@ const kinds: Readonly<Record<string, 'RESIGNED' | 'REMOVED' | 'CORRECTED_IN'>> =
   overturn: 'CORRECTED_IN',
 }
 const afterVote = ['approve', 'confirm', 'insist', 'giveTime', 'resigned', 'removed']
-/** Steps against somebody, who must still be a member there. */
+/** Steps against the member. They require that the person is still a member. */
 const against = ['allow', 'voted', 'notMended', ...afterVote]
 
 export const ofDispositions: Partial<StepHooks> = {

@@ -1,4 +1,4 @@
-/** States and ends 党籍变动: what the definitions `standing` and `disposition` do to the record of a member. It keeps nothing itself. */
+/** Membership status (党籍变动): applies the `standing` and `disposition` procedures to member records. The module has no tables. */
 import { caseStepsHook } from '#modules/core/cases'
 import { transferGuardHook } from '#modules/directory/members'
 import type { Module } from '#platform'

@@ -1,4 +1,4 @@
-/** States and ends: each by a paper, none before its time, none by one person alone. */
+/** Tests that membership status changes have a document, respect waiting periods, and are not decided by one person. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { getCasePaper, getMyCasePaper } from '#contract/core/caseDocuments'
@@ -30,7 +30,7 @@ let recorder: Person
 let committee: Person
 let department: Person
 
-/** It is noon of that day, and everybody is signed in. */
+/** Sets the clock to noon on that day and signs all users in again. */
 async function on(day: string) {
   setClock(new Date(`${day}T12:00:00+08:00`))
   ;[secretary, recorder, committee, department] = await Promise.all([
@@ -75,7 +75,7 @@ async function lastPaper({ id: caseId, entries }: Awaited<ReturnType<typeof writ
   return readPdf((await secretary.ask(getCasePaper, { params: { organisationId: branch.id, caseId, entryId } })).body as Buffer).text
 }
 
-test('out of contact, suspended, removed: three things, each with its paper and its time', async () => {
+test('lost contact, suspension and removal are separate changes, each with its own document and date', async () => {
   await on('2027-03-01')
   const member = await somebody()
   expect(await refused(member, 'SUSPENDED_LOST')).toContain('还没有登记失去联系')
@@ -113,8 +113,8 @@ test('out of contact, suspended, removed: three things, each with its paper and 
   expect(await refused(member, 'RESTORED')).toContain('不能这样变动')
 })
 
-describe('the vectors, on the server and on paper', () => {
-  test.each(standingVectors)('%s since %s: from %s', async (what, since, first) => {
+describe('waiting-period test vectors, checked through the API and in the PDFs', () => {
+  test.each(standingVectors)('%s counted from %s is allowed from %s', async (what, since, first) => {
     await on(since > '2026-01-01' ? since : '2026-01-01')
     const member = await somebody()
     if (what === 'SUSPENDED_LOST') await write(member, 'LOST_CONTACT', { on: since })
@@ -139,7 +139,7 @@ describe('the vectors, on the server and on paper', () => {
   })
 })
 
-test('whoever is suspended comes back, and was no member in between', async () => {
+test('a restored member is not on the roster for the period of suspension', async () => {
   await on('2031-01-10')
   const member = await somebody()
   await foundGroup(testApp, branch, '第一党小组', [member.memberId])
@@ -153,7 +153,7 @@ test('whoever is suspended comes back, and was no member in between', async () =
   expect((await onRoster(member, '2031-06-10'))?.groupId).toBe((await record(member)).groupId)
 })
 
-test('a death counts from its day, and what was asked about the dead is not approved any more', async () => {
+test('a death takes effect on its date, and pending changes for the member can no longer be approved', async () => {
   await on('2032-01-10')
   const member = await somebody({ stage: 'PROBATIONARY', fullMemberOn: null })
   await write(member, 'LOST_CONTACT', { on: '2031-01-01' })
@@ -164,7 +164,7 @@ test('a death counts from its day, and what was asked about the dead is not appr
   expect((await committee.refusal(cases.takeStep, await stepIn(committee, town, id, 'approve'))).detail).toContain('不能这样变动')
 })
 
-test('rights rest from a day to a day, and no reason is asked', async () => {
+test('voting rights are suspended for a date range without recording a reason', async () => {
   await on('2032-05-10')
   const member = await somebody()
   const votes = (...days: string[]) => Promise.all(days.map(async (day) => (await onRoster(member, day))?.hasVote))
@@ -178,7 +178,7 @@ test('rights rest from a day to a day, and no reason is asked', async () => {
   expect(await votes('2032-06-01', '2033-06-01', '2034-02-09', '2034-02-10')).toEqual([false, true, false, true])
 })
 
-test('whoever becomes a full member votes from the approval on, though their years count from the end of the probation', async () => {
+test('a new full member votes from the approval date, although seniority counts from the end of probation', async () => {
   await on('2034-09-10')
   const member = await somebody({ stage: 'PROBATIONARY', joinedOn: '2033-07-01', fullMemberOn: null })
   const decision = { kind: 'MADE_FULL', on: '2034-07-01', approvedOn: '2034-09-10', paper: '批复' } as const
@@ -189,7 +189,7 @@ test('whoever becomes a full member votes from the approval on, though their yea
   ])
 })
 
-test('a disposition: heard, a time to mend, asked to resign, removed, and overturned on appeal', async () => {
+test('a disposition goes through hearing, correction period, request to resign and removal, and is overturned on appeal', async () => {
   await on('2035-01-31')
   const identityNumber = numberOfApplicant()
   const member = await somebody({ identityNumber })
@@ -254,7 +254,7 @@ test('a disposition: heard, a time to mend, asked to resign, removed, and overtu
   expect(await record(member)).toMatchObject({ stage: 'FULL', membership: 'NORMAL', counts: true })
 })
 
-describe('what does not end a membership', () => {
+describe('safeguards', () => {
   const called = async (name: string): Promise<Member> => ({ ...(await somebody({ name })), name })
   const idle = (member: Member) => write(member, 'REMOVED_IDLE', { idleSince: '2036-01-01' })
   const sent = async (who: Person, at: Node, ...step: [caseId: string, step: string, answers?: Answers]) =>
@@ -268,7 +268,7 @@ describe('what does not end a membership', () => {
     ['岩香', '慰问岩香，对玉罕予以除名', '玉罕'],
     ['岩龙', '对岩龙予以除名', '岩龙'],
     ['岩坎', '对岩坎不予除名', '玉香'],
-  ])('a vote on somebody else, or against it: %s and “%s”', async (name, title, other) => {
+  ])('rejects a vote about another person or against the measure: %s and “%s”', async (name, title, other) => {
     await called(other)
     const { id, number } = await idle(await called(name))
     await resolve(recorder, secretary, branch, title)
@@ -277,13 +277,13 @@ describe('what does not end a membership', () => {
     await takeIn(recorder, branch, id, 'voted')
   })
 
-  test('asking somebody to resign, as if it were their own wish', async () => {
+  test('a vote to ask a member to resign does not count as a voluntary resignation', async () => {
     const member = await somebody()
     await resolve(recorder, secretary, branch, `劝${member.name}退党`)
     expect((await sent(recorder, branch, (await write(member, 'RESIGNED')).id, 'voted')).status).toBe(409)
   })
 
-  test('a vote that was corrected afterwards', async () => {
+  test('a vote cannot be approved if the corrected record shows that it failed', async () => {
     const member = await somebody()
     const { id } = await idle(member)
     const { id: gatheringId, agenda } = await resolve(recorder, secretary, branch, `对${member.name}予以除名`)
@@ -294,13 +294,13 @@ describe('what does not end a membership', () => {
     expect((await sent(committee, town, id, 'approve')).body).toMatchObject({ detail: expect.stringContaining('更正以后') })
   })
 
-  test('lost contact that is dated before a meeting to which they came', async () => {
+  test('lost contact cannot be dated before a meeting that the member attended', async () => {
     const member = await somebody()
     await resolve(recorder, secretary, branch, '修路')
     expect(await refused(member, 'LOST_CONTACT', { on: '2036-01-01' })).toContain('还参加了')
   })
 
-  test('the secretary alone, once it is suspended', async () => {
+  test('the secretary cannot end a suspended membership without approval', async () => {
     const { memberId } = await somebody({ membership: 'SUSPENDED' })
     const body = {
       stage: 'FORMER',
@@ -317,7 +317,7 @@ describe('what does not end a membership', () => {
     { mobility: 'ABROAD' },
     { joinedOn: '2004-07-01' },
     { stage: 'FORMER', membership: 'TERMINATED' },
-  ] as const)('nor does the form change %o: a correction takes a reason and the superior, and stands in the ledger', async (axes) => {
+  ] as const)('correcting %o needs a reason and approval by the superior, and is recorded in the change ledger', async (axes) => {
     const { identityNumber } = memberBody()
     const member = await somebody({ identityNumber })
     const params = { organisationId: branch.id, memberId: member.memberId }
@@ -330,13 +330,13 @@ describe('what does not end a membership', () => {
     expect(await record(member)).toMatchObject({ ...axes, changes: [{ kind: 'REGISTERED' }, { kind, paper: '抄错了行' }] })
   })
 
-  test('whoever proposes it does not answer for the member', async () => {
+  test("the proposer of a disposition cannot enter the member's response", async () => {
     const id = await proposed(secretary, await somebody())
     expect((await sent(secretary, branch, id, 'answer', { view: '没有意见' })).body).toMatchObject({ code: 'SAME_PERSON' })
     await takeIn(recorder, branch, id, 'answer', { view: '家里有病人' })
   })
 
-  test('nobody moves away from what is being decided about them, by a letter or by the superior of both branches', async () => {
+  test('a member with a pending decision cannot be transferred, by letter or by the superior of both branches', async () => {
     const member = await somebody()
     const caseId = await askTransfer({ who: recorder, at: branch }, member, testApp.node('乙镇党委'))
     const id = await proposed(secretary, member)
@@ -350,7 +350,7 @@ describe('what does not end a membership', () => {
     await takeIn(committee, town, caseId, 'approve')
   })
 
-  test('nor does a split or a merger of the branch strand what was voted', async () => {
+  test('a voted change can still be approved after a split or merger moves the member', async () => {
     const member = await somebody()
     const { id } = await idle(member)
     await resolve(recorder, secretary, branch, `对${member.name}予以除名`)
@@ -360,7 +360,7 @@ describe('what does not end a membership', () => {
     expect((await sent(committee, town, id, 'approve')).status).toBe(200)
   })
 
-  test('nor does anybody call off what is about themselves', async () => {
+  test('an officer cannot withdraw a case about themselves', async () => {
     const member = await somebody()
     const own = await testApp.signIn('RECORDER', branch, member)
     const rest = await write(member, 'RIGHTS_REST', { on: '2037-03-01', until: '2038-02-28', document: '金纪〔2037〕1号' })

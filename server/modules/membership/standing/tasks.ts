@@ -1,4 +1,4 @@
-/** Tells the secretary when a waiting period has ended and a decision is possible. Standing never changes automatically. */
+/** Gives the secretary a task when a waiting period has ended and a decision is possible. Membership status never changes automatically. */
 import { listLost } from '#modules/directory/members'
 import { sql, type TasksOf } from '#platform'
 import { dayOf, removalFrom, suspensionFrom } from '#rules'

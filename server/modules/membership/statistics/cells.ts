@@ -1,4 +1,4 @@
-/** The national items as people write them into a sheet, as they are kept, and as they are shown. */
+/** Parses national roster fields from spreadsheet cells into stored values, and formats them for display. */
 import { educations, ethnicities } from '#contract/codes'
 import { genders, memberships, stages } from '#contract/directory/members'
 import { type NationalItem, nationalItems } from '#contract/membership/national'
@@ -7,12 +7,12 @@ import { type LocalizedText, validationError } from '#platform'
 import { dayIn, narrow } from '#procedures'
 import { checkIdentityNumber, isDay, maskIdentity, maskPhone } from '#rules'
 
-/** Codes, days as YYYY-MM-DD, '' for nothing. */
+/** Normalized values: codes, dates as YYYY-MM-DD, and '' for an empty cell. */
 export type Values = Record<NationalItem, string>
 
 export interface SheetRow {
   line: number
-  /** Of the items that have a column; what cannot be read stands as it was written. */
+  /** The fields that have a column. A value that cannot be parsed keeps its original text, and `unread` lists its field. */
   values: Partial<Values>
   unread: NationalItem[]
 }
@@ -29,7 +29,7 @@ const coded: Partial<Record<NationalItem, Vocabulary>> = {
   isAway: yesNo,
 }
 
-/** Words of everyday use, and names that peoples had in older lists. */
+/** Everyday synonyms, and the names of ethnic groups in older lists. */
 const otherWords: Partial<Record<NationalItem, Readonly<Record<string, string>>>> = {
   gender: { 男性: '1', 女性: '2' },
   ethnicity: { 崩龙: '46', 毛难: '36', 僮: '08', 佧佤: '21' },
@@ -54,7 +54,7 @@ const otherWords: Partial<Record<NationalItem, Readonly<Record<string, string>>>
 
 export const days: ReadonlySet<NationalItem> = new Set(['bornOn', 'joinedOn', 'fullMemberOn', 'lostContactSince'] as const)
 
-/** 彝族, 彝, 07, 7 and “07 彝族” say the same. */
+/** Parses a code or its label. For example, 彝族, 彝, 07, 7 and “07 彝族” give the same code. */
 function codeIn(item: NationalItem, codes: Vocabulary, text: string): string | undefined {
   const [, digits = '', word = ''] = /^(\d*)[-.、:|]?(.*)$/.exec(narrow(text)) ?? []
   const bare = (said: string) => said.replace(/(族|毕业)$/, '').toLowerCase()
@@ -64,30 +64,30 @@ function codeIn(item: NationalItem, codes: Vocabulary, text: string): string | u
       codes.find((code) => [codes.words[code]?.zh, codes.words[code]?.en].some((said = '') => bare(narrow(said)) === bare(word))) ??
       others.get(bare(word))
     )
-  // The second digit of an education says whether it was finished.
+  // The second digit of an education code says whether the education was completed.
   if (item === 'education' && /^[1-9]\d$/.test(digits)) return digits
   return [digits, `0${digits}`].find((code) => codes.includes(code)) ?? others.get(digits)
 }
 
-/** How people say that there is no such day or number. */
+/** Placeholders that users type for a missing date or phone number. */
 const nothing = /^(无|暂无|没有|n\/a|[-—–/\\]+)$/i
 
-/** Undefined: it cannot be read. */
+/** Parses one cell. Returns undefined if the text is not valid for the field. */
 export function valueIn(item: NationalItem, text: string): string | undefined {
   if (text === '') return ''
   const codes = coded[item]
   if (codes !== undefined) return codeIn(item, codes, text)
   if ((days.has(item) || item === 'phone' || item === 'landline') && nothing.test(narrow(text))) return ''
-  // Excel drops the nought of an area code.
+  // Excel drops the leading zero of an area code.
   if (item === 'landline') return /^(?![48]00)(10\d{8}|[2-9]\d{9,10})$/.test(text) ? `0${text}` : text
   if (days.has(item)) return [dayIn(text)].find(isDay)
   if (item === 'identityNumber') return narrow(text).replace(/^'/, '').toUpperCase()
   if (item === 'phone') return /^(?:\+?86)?(1\d\d[\d*]{4}\d{4})$/.exec(narrow(text).replaceAll('-', ''))?.[1]
-  // Names of two characters are often spaced out to stand below those of three.
+  // Two-character names are often padded with spaces to align with three-character names.
   return item === 'name' ? text.normalize('NFC').replaceAll(/(?<=\p{Script=Han})\s+(?=\p{Script=Han})/gu, '') : text
 }
 
-/** @throws DomainError INVALID when nobody can be told by its columns */
+/** Parses the rows of an uploaded spreadsheet. @throws DomainError INVALID if the name or identity number column is missing */
 export function readSheet({
   items,
   rows,
@@ -113,7 +113,10 @@ export function readSheet({
   })
 }
 
-/** Why nobody new is taken in under this number. Excel keeps 15 digits of a number, and one in eleven that end in its zeros passes the check. */
+/**
+ * Returns the reason why an identity number cannot be used for a new member. Numbers ending in 000 are rejected: Excel keeps only 15
+ * digits, and one in eleven such damaged numbers still passes the checksum.
+ */
 export function numberAmiss(number: string): LocalizedText | undefined {
   if (/E\+?\d+$|^\d{15}000$/.test(number))
     return {
@@ -125,7 +128,7 @@ export function numberAmiss(number: string): LocalizedText | undefined {
   return verdict.ok ? undefined : verdict.reason
 }
 
-/** In words, numbers masked. */
+/** Formats a value for display: codes become labels, and identity and mobile numbers are masked. */
 export function shown(item: NationalItem, value: string): LocalizedText {
   const codes = coded[item]
   if (codes?.includes(value) === true) return codes.words[value] ?? { zh: value, en: value }

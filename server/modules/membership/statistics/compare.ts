@@ -1,4 +1,7 @@
-/** 名册核对: the uploaded national roster beside the records as they are at this moment. Nothing else reads it, so no difference holds up any work. */
+/**
+ * Roster comparison (名册核对): compares an uploaded national roster with the current records. No other feature reads the upload, so
+ * differences never block work.
+ */
 import { differenceKinds, type listDifferences, type putNationalRoster, type takeItem } from '#contract/membership/national'
 import type { BodyOf, QueryOf, ReturnsOf } from '#contract/operation'
 import { nameOf } from '#modules/directory/organisations'
@@ -25,7 +28,7 @@ export async function drop(ctx: Context, node: Node): Promise<void> {
   await ctx.query(sql`delete from statistics.national where ${new Scope(node.path).covers(sql`path`)}`)
 }
 
-/** Each row is kept at the branch of its member, or else at the one it names, so that a secretary sees their part of what the committee uploaded. */
+/** Stores each row under its member's branch, or else the branch it names, so that a secretary sees their part of a committee's upload. */
 export async function upload(ctx: Context, services: Services, node: Node, sheet: BodyOf<typeof putNationalRoster>): Promise<void> {
   const rows = readSheet(sheet)
   const [match, branches] = [matcher(await listFiles(ctx, services, node)), await listBranches(ctx, node)]
@@ -116,7 +119,10 @@ function onlyThere(
   }
 }
 
-/** A row without a usable number stands beside the only one of that name and birthday, unless another row is theirs; nothing is taken from it. */
+/**
+ * Lists the differences. A row without a usable identity number is paired with the only member of the same name and birthday, unless
+ * another row matches that member. Values from such a row cannot be accepted.
+ */
 function compare(rows: readonly Uploaded[], listed: readonly MemberFile[]): Difference[] {
   const met = new Set<MemberFile>()
   const compared = [...rows.filter(({ file }) => file), ...rows.filter(({ file }) => !file)].map((row) => {
@@ -134,12 +140,12 @@ function compare(rows: readonly Uploaded[], listed: readonly MemberFile[]): Diff
   ]
 }
 
-/** @throws DomainError TOO_MANY_RECORDS */
+/** Returns one page of differences, with counts by kind. @throws DomainError TOO_MANY_RECORDS */
 export async function list(ctx: Context, services: Services, node: Node, query: QueryOf<typeof listDifferences>): Promise<Differences> {
   const { kind, limit, cursor = '0' } = query
   if (!/^\d{1,6}$/.test(cursor)) throw invalidCursor()
   const { parts, files, rows } = await readBoth(ctx, services, node)
-  // Of a branch for which nothing was uploaded, nobody is missing there.
+  // Members of a branch without an upload are not reported as missing from the national roster.
   const covered = new Set(parts.map(({ organisationId }) => organisationId))
   const all = compare(
     rows,
@@ -158,7 +164,10 @@ export async function list(ctx: Context, services: Services, node: Node, query: 
   }
 }
 
-/** Twice is once. @throws DomainError NOT_FOUND, STALE_VERSION, and whatever changing a member is refused for, AGREEMENT_NEEDED too */
+/**
+ * Copies one value from the national roster into the member record. Idempotent.
+ * @throws DomainError NOT_FOUND, STALE_VERSION, and any error of a member update, including AGREEMENT_NEEDED
+ */
 export async function take(
   ctx: Context,
   services: Services,

@@ -1,4 +1,4 @@
-/** 党内统计年报 on A4 and as Excel. */
+/** Renders the annual statistics report (党内统计年报) as an A4 PDF or an Excel file. */
 import { centred, type Column, fonts, note, PdfDocument, small, workbook } from '#modules/portal/papers'
 import { formatDay, dayOf } from '#rules'
 import type { Figures } from './figures.ts'
@@ -7,7 +7,7 @@ import type { Year } from './year.ts'
 const longDay = (day: string) => formatDay(day, '-').zh
 const signed = (count: number) => (count > 0 ? `+${count}` : String(count))
 
-/** A table of so many rows is not divided between two pages. */
+/** A table with up to this many rows is not split across pages. */
 const keptTogether = 6
 const rowHeight = 26
 
@@ -22,7 +22,7 @@ function standingOf({ year, state, locked, counting }: Year, now: Date): string 
 const how =
   '按12月31日的隶属关系统计，年龄按当天的周岁。党员总数不含停止党籍的；流动党员在组织关系所在的支部统计；内部转接不计增减。锁定之后才登记的变动，列为下一年的补报。'
 
-/** From the beginning to the end, line by line. */
+/** Lists the opening member count, each change, and the closing count. */
 const balanceOf = ({ beginning, changes, unexplained, end }: Figures) => [
   { what: '上年末党员', count: beginning, isChange: false },
   ...[...changes, ...unexplained].map(({ words, count }) => ({ what: words.zh, count, isChange: true })),

@@ -1,4 +1,4 @@
-/** Sums by cell as the tables that page, PDF and workbook show. */
+/** Turns the totals per cell into the tables shown on the page, in the PDF and in Excel. */
 import type { z } from 'zod'
 import { ethnicities } from '#contract/codes'
 import { genders, memberChanges, stages } from '#contract/directory/members'
@@ -9,11 +9,11 @@ import { hashOf, type LocalizedText } from '#platform'
 import { ageBands, explainYear } from '#rules'
 
 export type Figures = NonNullable<z.output<typeof Statistics>['figures']>
-/** By cell; what is absent is none. */
+/** Totals by cell key. A missing key means zero. */
 export type Sums = Record<string, number>
 type Cell = readonly [cell: string, words: LocalizedText]
 
-/** By the first digit of GB/T 4658. */
+/** Education levels by the first digit of the GB/T 4658 code. */
 const schooling: readonly Cell[] = [
   ['education.1', { zh: '研究生', en: 'Postgraduate' }],
   ['education.2', { zh: '大学本科', en: 'Bachelor' }],
@@ -28,7 +28,7 @@ const schooling: readonly Cell[] = [
 const cellsOf = <Value extends string>(what: string, { words }: Vocabulary<Value>, values: readonly Value[]): Cell[] =>
   values.map((value) => [`${what}.${value}`, words[value]])
 
-/** A move inside counts at both ends or at neither, unless one end had locked the year before it was written down. */
+/** Lists the cells for reasons of change. An internal transfer cancels out, unless one side locked the year before it was recorded. */
 const reasonsOf = (within: number): Cell[] => [
   ...cellsOf('change', memberChanges, memberChanges),
   ['change.BRANCH_IN', { zh: '整建制转入', en: 'Moved in with their branch' }],
@@ -59,7 +59,7 @@ export function figuresOf(sums: Sums, year: number, county: string): Figures {
     words: { zh, en },
     rows: figures(cells).map((row) => ({ ...row, before: sum(`before.${row.cell}`) })),
   })
-  // A record may hold a code that the standard does not.
+  // A record may contain a code that is not in the standard.
   const peoples = [...new Set(Object.keys(sums).flatMap((cell) => /ethnicity\.(\d+)$/.exec(cell)?.[1] ?? []))]
     .filter((code) => code !== '01')
     .toSorted()

@@ -1,4 +1,4 @@
-/** The records of an organisation's members as national items, which row of a sheet is whose, and in what the two differ. */
+/** Loads member records as national roster fields, matches spreadsheet rows to them, and finds the fields that differ. */
 import { MemberInput } from '#contract/directory/members'
 import { type NationalItem, nationalItems, plainItems } from '#contract/membership/national'
 import { nameDots, writeMember } from '#modules/directory/members'
@@ -9,7 +9,7 @@ import { maskIdentity, maskPhone } from '#rules'
 import { namesOf, numberAmiss, type SheetRow, valueIn, type Values } from './cells.ts'
 
 export interface Branch extends Pick<Node, 'id' | 'path' | 'county' | 'name'> {
-  /** On its seal, with its place, and for every day. */
+  /** The full name on the official seal, the name with its locality, and the short name. */
   names: string[]
 }
 
@@ -18,16 +18,16 @@ export interface MemberFile {
   county: string
   version: number
   branch: Pick<Branch, 'id' | 'name' | 'names'>
-  /** Whom the national system lists: members, the suspended ones too. */
+  /** Whether the national system lists this person. It lists all members, including suspended ones. */
   isListed: boolean
   values: Values
-  /** By item, the day that stands for a month of which no day is known. */
+  /** For each date field where only the month is known, the placeholder date that is stored. */
   monthOnly: Partial<Values>
 }
 
 const names = sql`array[o.name_full, o.name, o.short_name]`
 
-/** Living organisations at this one or below to which members belong. */
+/** Lists the active organisations at or below this one that can have members. */
 export const listBranches = (ctx: Context, node: Node): Promise<Branch[]> =>
   ctx.query(sql<Branch>`
     select o.id, o.path, o.county, o.short_name as name, ${names} as names from organisations.organisation o
@@ -35,7 +35,7 @@ export const listBranches = (ctx: Context, node: Node): Promise<Branch[]> =>
 
 const isCalled = (branch: Pick<Branch, 'names'>, name: string) => branch.names.some((each) => narrow(each) === narrow(name))
 
-/** The one branch that a row names; of several with that name, none. */
+/** Finds the branch that a row names. Returns undefined if no branch or several branches have that name. */
 export function branchOf(branches: readonly Branch[], node: Node, { values: { branch = '' } }: SheetRow): Branch | undefined {
   const found = branches.filter((each) => (branch === '' ? each.id === node.id : isCalled(each, branch)))
   return found.length === 1 ? found[0] : undefined
@@ -48,7 +48,10 @@ export const tooMany = (most: number) =>
     `${most} people at a time at most: choose an organisation below.`,
   )
 
-/** Everybody at this organisation and below, with their numbers opened: never to be shown as it is. @throws DomainError TOO_MANY_RECORDS */
+/**
+ * Lists all records at or below an organisation with decrypted identity and phone numbers. Mask them before display.
+ * @throws DomainError TOO_MANY_RECORDS
+ */
 export async function listFiles(ctx: Context, { secrets }: Services, node: Node, most = 10_000): Promise<MemberFile[]> {
   const rows = await ctx.query(sql<MemberFile & { identity: Buffer; phone: Buffer | null }>`
     select m.id, m.county, m.version, m.month_only, json_build_object('id', o.id, 'name', o.short_name, 'names', ${names}) as branch,
@@ -71,13 +74,16 @@ const dots = new RegExp(`[${nameDots}]`, 'g')
 const likenessOf = ({ name = '', bornOn = '' }: Partial<Values>) => `${narrow(name.replaceAll(dots, ''))} ${bornOn}`
 
 export interface Match {
-  /** The one whom the number tells: whole, or masked as in an export together with the name and a day. */
+  /** The record that matches the full identity number, or a masked number (as exported) plus the name and a date. */
   file: MemberFile | undefined
-  /** Those of the same name and birthday. Two people can share both, so these decide nothing. */
+  /** Records with the same name and birthday. Two people can share both, so this is only a hint. */
   alike: MemberFile[]
 }
 
-/** One namesake in eleven of a county has the same mask: the birthday tells them apart, or where that is being put right, the day of joining. */
+/**
+ * Narrows down members with the same name and masked number (one in eleven same-named people in a county). Uses the birthday, or the
+ * joining date if the row corrects the birthday.
+ */
 function byTheirDays(namesakes: readonly MemberFile[], row: Partial<Values>): readonly MemberFile[] {
   const said = (['bornOn', 'joinedOn'] as const).filter((item) => row[item])
   const fitting = said.map((item) => namesakes.filter(({ values }) => values[item] === row[item]))
@@ -91,7 +97,7 @@ export function matcher(files: readonly MemberFile[]): (row: SheetRow) => Match 
   return ({ values }) => {
     const { identityNumber = '', name } = values
     const found = byNumber.get(identityNumber) ?? byTheirDays(byMask.get(`${identityNumber} ${name}`) ?? [], values)
-    // A spoilt number may happen to be somebody else's.
+    // A damaged number may by chance belong to another person.
     const told = found.filter((file) => file.values.name === name || numberAmiss(identityNumber) === undefined)
     return { file: told.length === 1 ? told[0] : undefined, alike: byLikeness.get(likenessOf(values)) ?? [] }
   }
@@ -109,7 +115,7 @@ function isSame(file: MemberFile, item: NationalItem, there: string): boolean {
 export const differingItems = (file: MemberFile, { values }: SheetRow): NationalItem[] =>
   nationalItems.filter((item) => values[item] !== undefined && !isSame(file, item, values[item]))
 
-/** An empty cell erases nothing, and a masked number is none. */
+/** Checks whether a cell may overwrite the record. An empty cell or a masked phone number may not. */
 export const canTake = ({ values, unread }: SheetRow, item: NationalItem): boolean =>
   (plainItems as readonly string[]).includes(item) &&
   !unread.includes(item) &&
@@ -117,8 +123,8 @@ export const canTake = ({ values, unread }: SheetRow, item: NationalItem): boole
   !(item === 'phone' && values.phone?.includes('*'))
 
 /**
- * Writes a record the way a person does on its own page, with every check and agreement of that way.
- * @throws DomainError INVALID naming the columns, and whatever registering a member is refused for
+ * Saves a member record with the same validation and approvals as the member's edit page.
+ * @throws DomainError INVALID naming the columns, and any error of member registration
  */
 export async function writeFile(
   ctx: Context,
@@ -139,7 +145,7 @@ export async function writeFile(
     fullMemberOn: values.fullMemberOn || null,
     lostContactSince: values.lostContactSince || null,
     phone: values.phone || null,
-    // The sheet is the word of an office, and families share telephones.
+    // Allow shared numbers: the spreadsheet comes from an office, and families share phones.
     sharesPhone: true,
     contact: isLost === 'yes' ? 'LOST_CONTACT' : 'IN_CONTACT',
     mobility: isAway === 'yes' ? 'FLOW_OUT' : 'RESIDENT',

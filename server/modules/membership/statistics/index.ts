@@ -1,4 +1,4 @@
-/** Statistics: the roster as the national system has it, and the annual statistics 党内统计. */
+/** Statistics: roster import, export and comparison with the national system, and the annual statistics (党内统计). */
 import { followingMoves } from '#modules/directory/organisations'
 import type { Module } from '#platform'
 import { countJob, toLock } from './lock.ts'

@@ -1,18 +1,21 @@
-/** What is counted, as SQL. A figure is the sum of its lines and its names are those lines, so the two cannot differ. */
+/** SQL for the counted rows (`line`). A figure is the sum of its rows and its name list shows the same rows, so the two always agree. */
 import { everBelow, organisationsOf } from '#modules/directory/organisations'
 import { type Node, type RawBuilder, sql } from '#platform'
 import { ageBandOf, yearEnd } from '#rules'
 
 type Place = Pick<Node, 'id' | 'path' | 'county'>
 
-/** SQL: ids of all that ever stood below an organisation, and its own; with a county, of all in that county, which are found without a walk through a province. */
+/**
+ * Builds SQL for the ids of an organisation and all its past and present descendants. With `county`, selects all organisations of that
+ * county instead, which avoids traversing a whole province.
+ */
 export const around = (node: Place, county: string | null = null): RawBuilder<unknown> =>
   county === null ? everBelow(node.id) : sql`select organisation_id as id from (${organisationsOf(county)}) o`
 
 /**
- * SQL: organisations at the end of a year: as closed, or else as the records say. What had ended keeps its last place, and what was not founded yet has
- * its first.
- * @param among a relation of ids
+ * Builds SQL for organisations at the end of a year, from the snapshot if there is one, otherwise from the records. `stood` is the path:
+ * the last one for an ended organisation, and the first one for an organisation founded later. `turn` is the snapshot's sequence number.
+ * @param among a relation of organisation ids
  */
 export const placesAt = (among: RawBuilder<unknown>, year: number): RawBuilder<unknown> => sql`
   select o.county, o.id, c.turn, c.known is not null as is_whole, coalesce(c.stood, a.path) as stood, coalesce(c.kind, o.kind) as kind,
@@ -23,7 +26,7 @@ export const placesAt = (among: RawBuilder<unknown>, year: number): RawBuilder<u
     select path, short_name, valid_to, valid_from <= ${yearEnd(year)} as has_begun from organisations.affiliation
     where organisation_id = o.id order by has_begun desc, abs(valid_from - ${yearEnd(year)}::date) limit 1) a`
 
-/** SQL: those of them that stood below this one then. Once it is closed, no document with an earlier day adds to them. */
+/** Builds SQL for an organisation's subtree at the end of a year. After the snapshot, backdated changes cannot add to it. */
 export const treeAt = (node: Place, year: number, among = around(node)): RawBuilder<unknown> => sql`
   select t.* from (${placesAt(among, year)}) t
   left join statistics.closed own on own.county = ${node.county} and own.organisation_id = ${node.id} and own.year = ${year}
@@ -32,7 +35,7 @@ export const treeAt = (node: Place, year: number, among = around(node)): RawBuil
 const isMember = sql`p.stage in ('FULL', 'PROBATIONARY')`
 const oldest = 120
 
-/** SQL: a line for each cell in which somebody of this stock, or an organisation of this tree, is counted. */
+/** Builds SQL with one row for each cell that counts a person in `stock` or an organisation in `tree`. */
 function stockLines(stock: RawBuilder<unknown>, tree: RawBuilder<unknown>, node: Place, year: number, prefix: string) {
   const bands = Array.from({ length: oldest + 1 }, (_, age) => ageBandOf(yearEnd(year - age), year, node.county).from)
   return sql`
@@ -47,10 +50,10 @@ function stockLines(stock: RawBuilder<unknown>, tree: RawBuilder<unknown>, node:
 }
 
 /**
- * SQL, to stand after `with`: the relation `line` (cell, gain, organisation_id, member_id, name, on_day), and `ours` and `were_ours`, the organisations
- * of this year's end and of the last. The year of a branch belongs to whoever stood above it at its end: one that came under another superior takes along
- * the members it began the year with.
- * @param county only the lines of this one; null: all
+ * Builds the CTEs to put after `with`: `line` (cell, gain, organisation_id, member_id, name, on_day), and `ours` and `were_ours`, the
+ * subtree at the end of this year and of last year. A branch's whole year counts for its superior at year end, so a branch that moved
+ * brings along its opening members.
+ * @param county limits the rows to one county; null for all
  */
 export function linesOf(node: Place, year: number, county: string | null): RawBuilder<unknown> {
   const ids = sql`array(select id from ours)`

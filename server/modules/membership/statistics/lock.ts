@@ -1,4 +1,4 @@
-/** Locking a year: first the tree, at once, and then its people, county by county where they are many (docs/adr/0038). */
+/** Locks a year: snapshots the organisation tree immediately, then the people, county by county for large organisations (docs/adr/0038). */
 import { holds } from '#contract/roles'
 import { findGoLiveDay, findNode } from '#modules/directory/organisations'
 import {
@@ -20,22 +20,22 @@ import { countiesLeft, findCount, findLock, isLarge, keyOf, refuseFuture, sumsOf
 
 const name = 'statistics.count'
 
-/** Closings are numbered, and nobody is written down twice. */
+/** Serializes snapshots, because they are numbered and must not store a person twice. */
 const oneAtATime = (ctx: Context) => advisoryLock(ctx, 'closing of statistics')
 
-/** @param byName who locks it; null where it is only the beginning of the next year */
+/** Snapshots the tree at year end. @param byName the user who locks it; null if the snapshot is only the next year's opening state */
 async function closeTree(ctx: Context, tree: RawBuilder<unknown>, year: number, byName: string | null): Promise<void> {
   await ctx.query(sql`
     insert into statistics.closed as c (county, organisation_id, year, turn, stood, kind, name, living, locked_at, by_name)
     select county, id, ${year}, (select coalesce(max(turn), 0) + 1 from statistics.closed), stood, kind, name, living,
       ${byName === null ? null : ctx.now}::timestamptz, ${byName}::text
-    -- In order, so that the tree is read whole before the table that it reads grows.
+    -- Sorting makes PostgreSQL read the whole tree before inserting into the table that the tree query reads.
     from (${tree}) t order by county, id
     on conflict (county, organisation_id, year) do update set locked_at = excluded.locked_at, by_name = excluded.by_name
     where c.locked_at is null and excluded.locked_at is not null`)
 }
 
-/** Writes down the people of what is closed without them. One statement for a year, so that stock and ledger are of the same moment. */
+/** Adds the people to tree snapshots that lack them. It uses one statement per year, so that people and change ledger are consistent. */
 async function closePeople(ctx: Context, node: Node, year: number, county: string | null): Promise<void> {
   for (const each of [year - 1, year])
     await ctx.query(sql`
@@ -48,7 +48,7 @@ async function closePeople(ctx: Context, node: Node, year: number, county: strin
       where c.county = open.county and c.organisation_id = open.id and c.year = ${each}`)
 }
 
-/** Has a large organisation counted anew, unless that is going on or its year is locked and counted. */
+/** Queues a recount of a large organisation. A running count, or the count of a locked year, is not restarted. */
 export async function askCount(ctx: Context, node: Node, year: number): Promise<void> {
   refuseFuture(ctx, year)
   if (!(await isLarge(ctx, node))) return
@@ -67,7 +67,7 @@ export async function askCount(ctx: Context, node: Node, year: number): Promise<
   await addJob(ctx, name, { organisationId: node.id, year }, { key: `${name} ${node.id} ${year}` })
 }
 
-/** Locks a year for an organisation and all below it. What is locked already stays as it is. @throws DomainError DATES_DISAGREE */
+/** Locks a year for an organisation and all below it. Already locked organisations do not change. @throws DomainError DATES_DISAGREE */
 export async function lock(ctx: Context, node: Node, year: number, byName: string): Promise<void> {
   if (dayOf(ctx.now) <= yearEnd(year))
     throw domainError(
@@ -83,7 +83,7 @@ export async function lock(ctx: Context, node: Node, year: number, byName: strin
   ctx.happened('statistics.year.locked', node, node.id, { data: { year } })
 }
 
-/** One county at a time. */
+/** Counts a large organisation, one county per batch. */
 export const countJob: Job = {
   name,
   slow: true,
@@ -103,7 +103,7 @@ export const countJob: Job = {
   },
 }
 
-/** In January a committee is asked to lock the year before, if it had members then. */
+/** In January, gives a committee the task of locking the previous year, if it had members then. */
 export const toLock: TasksOf = async (ctx) => {
   const { post } = ctx.caller
   if (post === null || !holds(post.role, 'change:organisation')) return []

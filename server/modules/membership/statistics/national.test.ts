@@ -45,7 +45,7 @@ const recordOf = async (name: string) =>
   committee.call(getMember, { params: { ...at('甲镇党委'), memberId: (await members()).find((one) => one.name === name)?.id ?? '' } })
 const saying = (...words: string[]) => words.map((each): unknown => expect.stringMatching(each))
 
-test('a sheet is tried first, says what each row does, and is the same the second time', async () => {
+test('a dry run reports the result of each row, and repeating an import changes nothing', async () => {
   const rows = [
     row(101, '岩　温', { ethnicity: '崩龙族', gender: '2', education: '21 大学本科毕业', bornOn: '1984年2月29日', phone: '100 0000 0101' }),
     row(102, '李明', { ethnicity: '7' }),
@@ -84,7 +84,7 @@ test('a sheet is tried first, says what each row does, and is the same the secon
   expect(await send(committee, '甲镇党委', [row(110, '李明')], true)).toEqual(saying('^added 已有同名同生日'))
 })
 
-test('what Excel and people do to cells is understood, and no row is taken for somebody else’s', async () => {
+test('the import accepts common Excel and typing variations, and never matches a row to the wrong member', async () => {
   const [place, who] = ['丙村党支部', await testApp.signIn('BRANCH_SECRETARY', '丙村党支部')]
   const [one = 0, other = 0] = Array.from({ length: 99 }, (_, n) => 200 + n).filter((n) => number(n).endsWith('X'))
   const plain = { branch: place, phone: '无', lostContactSince: '—' }
@@ -98,7 +98,7 @@ test('what Excel and people do to cells is understood, and no row is taken for s
   expect(await send(who, place, [third, row(one, '李芳', { bornOn: '1971-02-03' })])).toEqual(saying('^wrong .*不完整', '^wrong .*串行'))
 })
 
-test('a sheet gets round no agreement, and asks for none', async () => {
+test('an import neither bypasses approvals nor creates approval requests', async () => {
   const { id } = await recordOf('岩温')
   await send(secretary, '甲村党支部', [row(111, '白云芬', { phone: '10000000111' })])
   const owner = await testApp.signIn('MEMBER', '甲村党支部', { memberId: (await recordOf('白云芬')).id })
@@ -119,13 +119,13 @@ test('a sheet gets round no agreement, and asks for none', async () => {
   expect(await recordOf('白云芬')).toMatchObject({ phoneMasked: '100****0111', work: '' })
   expect((await secretary.call(listAgreements)).mine).toEqual([])
 
-  // A trial is no way of finding out unseen who is a member elsewhere.
+  // A dry run is audited, so it cannot be used to find out secretly who is a member elsewhere.
   const hits = () => testApp.inside((ctx) => ctx.query(sql`select from platform.audit where operation = ${putMember.id} and row_count = 0`))
   const before = (await hits()).length
   expect(await send(secretary, '甲村党支部', [row(103, '李明')], true)).toEqual(saying('^wrong 这个身份证号已登记在册'))
   expect(await hits()).toHaveLength(before + 1)
 
-  // One press does ask, as the record's own page does.
+  // Accepting a single value does request approval, like the member's edit page.
   await secretary.call(national.putNationalRoster, { params: at('甲村党支部'), body: sheetOf(rows) })
   const press = { params: { ...at('甲村党支部'), memberId: owner.memberId }, body: { item: 'phone', there: '100****0999' } } as const
   expect((await secretary.refusal(national.takeItem, press)).code).toBe('AGREEMENT_NEEDED')
@@ -133,7 +133,7 @@ test('a sheet gets round no agreement, and asks for none', async () => {
   expect((await recordOf('白云芬')).phoneMasked).toBe('100****0999')
 })
 
-test('the roster goes out in the national order and comes back unchanged; full numbers take two people and are on record', async () => {
+test('the export uses the national column order and reimports unchanged; full numbers need approval and are audited', async () => {
   const [heads = [], ...rows] = await cellsIn(await secretary.call(national.getRosterBook, { params: at('甲村党支部') }))
   expect(heads.join(' ')).toBe(
     '姓名 性别 公民身份号码 民族 出生日期 学历 人员类别 所在党支部 加入党组织日期 转为正式党员日期 工作岗位 手机号码 固定电话 家庭住址 党籍状态 是否为失联党员 失去联系日期 是否为流动党员 外出流向',
@@ -141,7 +141,7 @@ test('the roster goes out in the national order and comes back unchanged; full n
   expect(rows[2]?.slice(0, 7)).toEqual([
     '岩温',
     '女',
-    // The birthday stands beside it, and is what the usual mask hides.
+    // The usual mask hides only the birthday, which the same row shows, so the export masks more digits.
     `530000***********${number(101).slice(-1)}`,
     '德昂族',
     '1984-02-29',
@@ -163,7 +163,7 @@ test('the roster goes out in the national order and comes back unchanged; full n
   expect(looks).toEqual([{ purpose: '报全国系统' }])
 })
 
-test('what differs is listed item by item, follows the records, and two of one name and birthday are never mixed up', async () => {
+test('differences are listed per field from current records, and people with the same name and birthday are not confused', async () => {
   const there = [
     row(111, '白云芬', { education: '大专', stage: '预备党员' }),
     row(101, '岩温', { identityNumber: '5.30000E+17', bornOn: '1984-02-29', gender: '女', ethnicity: '德昂', education: '本科' }),
@@ -197,7 +197,7 @@ test('what differs is listed item by item, follows the records, and two of one n
     params: { ...params, memberId: randomUUID() },
     body: memberBody({ name: '陈新', identityNumber: number(120) }),
   })
-  // In this branch there is one 李明, so the spoilt number stands beside him.
+  // This branch has only one 李明, so the row with the damaged number is paired with him.
   const now = await differences(secretary, '甲村党支部')
   expect([now.said[0], now.said.length, now.same]).toEqual(['DIFFERS 白云芬 正式党员|预备党员|false', 3, 1])
 

@@ -8,7 +8,7 @@ import { titleOf, writeExcel, writePdf } from './documents.ts'
 import { readBook, takeSheet } from './sheet.ts'
 import { getYear, listNames, notCounted } from './year.ts'
 
-/** Each may take a second or more. */
+/** Concurrency limits for requests that may take a second or more. */
 const large = { atOnce: 2, mostWaiting: 40 }
 
 export const routes = (services: Services): RouteHandler[] => [

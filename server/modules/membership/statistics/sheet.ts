@@ -1,4 +1,4 @@
-/** The roster as Excel, out and in. */
+/** Exports and imports the member roster as Excel. */
 import { randomUUID } from 'node:crypto'
 import { type NationalItem, nationalItems, type putRosterSheet } from '#contract/membership/national'
 import type { BodyOf, Operation, ReturnsOf } from '#contract/operation'
@@ -19,7 +19,7 @@ import {
   writeFile,
 } from './files.ts'
 
-/** The members of a large county. */
+/** Enough for the members of a large county. */
 const mostExported = 50_000
 
 const widths: Partial<Record<NationalItem, number>> = { gender: 6, identityNumber: 22, branch: 30, address: 30, flowDestination: 22 }
@@ -38,7 +38,11 @@ const columnsOf = (isFull: boolean) =>
     },
   }))
 
-/** Reads what the workbook says. @returns what writes it @throws DomainError TOO_MANY_RECORDS, AGREEMENT_NEEDED */
+/**
+ * Loads the roster for export. `isFull` includes unmasked numbers and needs approval.
+ * @returns a function that renders the Excel file
+ * @throws DomainError TOO_MANY_RECORDS, AGREEMENT_NEEDED
+ */
 export async function readBook(ctx: Context, services: Services, operation: Operation, node: Node, isFull: boolean) {
   const files = (await listFiles(ctx, services, node, mostExported)).filter(({ isListed }) => isListed)
   const rows = files.length
@@ -129,7 +133,7 @@ const alone = {
   en: 'This person’s name or mobile number changes only when the superior agrees, never by a sheet. Do it in their record.',
 }
 
-/** A row is written whole or not at all; a wish that it would have put before a superior is undone with it. */
+/** Imports one row atomically. An error rolls back the row and any approval request that it created. */
 async function judge(ctx: Context, work: (part: Context) => Promise<Verdict>): Promise<Verdict> {
   try {
     return await ctx.as(ctx.caller, work)
@@ -139,10 +143,10 @@ async function judge(ctx: Context, work: (part: Context) => Promise<Verdict>): P
   }
 }
 
-/** Ends a trial, and so undoes it. */
+/** Thrown to roll back a dry run. */
 const tried = new DomainError('WRONG_STATE')
 
-/** A trial does all that the sheet would do and takes it back. The same sheet again changes nothing. */
+/** Imports roster rows and returns a result for each. A dry run (`trial`) does the same work and rolls it back. Idempotent. */
 export async function takeSheet(ctx: Context, services: Services, node: Node, sheet: BodyOf<typeof putRosterSheet>): Promise<Verdict[]> {
   const rows = readSheet(sheet)
   const [match, branches] = [matcher(await listFiles(ctx, services, node)), await listBranches(ctx, node)]

@@ -1,4 +1,4 @@
-/** Years of a small province, all of them past, so that no test depends on today. */
+/** Tests the statistics of a small province. It uses past years, so that results do not depend on today's date. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { getMember, putMember, putStanding, transferMember } from '#contract/directory/members'
@@ -72,7 +72,7 @@ async function reorganise(name: string, day: string, change: BodyIn<typeof putCh
   await testApp.catchUp()
 }
 
-test.each(yearVectors.map((vector, n) => ({ ...vector, branch: `算例${n}` })))('on paper: $says', async ({ branch, ...vector }) => {
+test.each(yearVectors.map((vector, n) => ({ ...vector, branch: `算例${n}` })))('the PDF states: $says', async ({ branch, ...vector }) => {
   const { 发展入党: admitted = 0, 转入: came = 0, 转出: went = 0, 停止党籍: suspended = 0, 去世: died = 0 } = vector.changes
   const old: string[] = []
   for (let n = 0; n < vector.beginning; n += 1) old.push(await enter(branch, '老党员'))
@@ -82,7 +82,7 @@ test.each(yearVectors.map((vector, n) => ({ ...vector, branch: `算例${n}` })))
   for (const id of old.splice(0, -suspended)) await decide(id, 'SUSPENDED', '2025-05-05')
   for (const id of old.splice(0, -died)) await decide(id, 'DIED', '2025-12-31')
   const isAmiss = vector.says.includes('原因不明')
-  // An affiliation ends behind the ledger's back: the check is a real one.
+  // End an affiliation without a ledger row, to prove that the consistency check detects it.
   const ends = (day: string | null) =>
     testApp.inside((ctx) => ctx.query(sql`update members.affiliation set valid_to = ${day} where member_id = ${old[0]}`))
   if (isAmiss) await ends('2025-03-01')
@@ -91,7 +91,7 @@ test.each(yearVectors.map((vector, n) => ({ ...vector, branch: `算例${n}` })))
   if (isAmiss) await ends(null)
 })
 
-test('everybody stands in the band of their age on 31 December, also who was born on 29 February', async () => {
+test('members are counted by their age on 31 December, including those born on 29 February', async () => {
   for (const bornOn of new Set(ageVectors.map((vector) => vector.bornOn))) await enter('年龄', bornOn, { bornOn })
   for (const { bornOn, year, band } of ageVectors) {
     const { figures } = await admin.call(getStatistics, { params: at('年龄', year) })
@@ -103,7 +103,7 @@ test('everybody stands in the band of their age on 31 December, also who was bor
   expect(readPdf(await paper('年龄', 2025)).text).toMatch(/30岁及以下12-131至35岁10\+136至40岁110.*61岁及以上21\+1/)
 })
 
-test('moves inside cancel out, a merged branch stays in its years, and a branch under another superior has moved', async () => {
+test('internal transfers cancel out, a merged branch keeps its past years, and a branch with a new superior counts as transferred', async () => {
   const goes = await enter('东一', '走的', { gender: '2', ethnicity: '16', education: '22' })
   const twins = [await enter('东二', '李明'), await enter('东二', '李明')]
   await enter('东三', '整建制的')
@@ -130,7 +130,7 @@ test('moves inside cancel out, a merged branch stays in its years, and a branch 
   for (const cell of ['gender.2', 'ethnicity.16', 'minorities', 'education.2']) expect(await names('东镇', 2025, cell)).toEqual(['走的'])
   expect(await names('东镇', 2025, 'stage.ACTIVIST')).toEqual(['积极分子'])
 
-  // The old superior counts by the tree of that day, and learns nothing of the branch since.
+  // The old superior's figures use the tree at year end and show none of the branch's later changes.
   const east = await testApp.signIn('COMMITTEE_ADMIN', '东镇')
   await enter('东三', '后来的', { branchSince: '2025-10-01' })
   await lockYear(east, testApp.node('东镇'), 2025)
@@ -142,7 +142,7 @@ test('moves inside cancel out, a merged branch stays in its years, and a branch 
     expect([(await names('东镇', 2025, cell)).length, (await names('东镇', 2025, `before.${cell}`)).length], cell).toEqual([count, before])
 })
 
-test('who wants to join is counted at the stage of 31 December, by the days on the papers', async () => {
+test('candidates are counted at their stage on 31 December, using the dates in their documents', async () => {
   const [branch, committee] = [testApp.node('申请'), testApp.node('算例镇')]
   const secretary = await testApp.signIn('BRANCH_SECRETARY', branch)
   const hands = {
@@ -168,7 +168,7 @@ test('who wants to join is counted at the stage of 31 December, by the days on t
   expect([await staged(2023), await staged(2024)].flat(), 'as corrected').toEqual([['按材料的'], [], [], ['按材料的']])
 })
 
-test('a locked year never changes; what is written down later is reported late in the next', async () => {
+test('a locked year never changes, and backdated changes appear as late reports in the next year', async () => {
   const [dies, moves, young] = [await enter('南一', '去世的'), await enter('南一', '转走的'), await enter('南二', '新党员', activist)]
   const secretary = await testApp.signIn('BRANCH_SECRETARY', '南一')
   expect((await secretary.refusal(lockStatistics, { params: at('南一', 2024), body: {} })).status).toBe(403)
@@ -193,7 +193,7 @@ test('a locked year never changes; what is written down later is reported late i
   const next = await balance('南镇', 2025)
   expect(next).toMatchObject({ beginning: 2, changes: 1, end: 3, unexplained: 0 })
   expect(next.reasons).toEqual({ BRANCH_IN: 1, 'late.REGISTERED': 1, 'late.ADMITTED': 1, 'late.MOVED_OUT': -1, 'late.DIED': -1 })
-  // The receiver had not locked, so the county has them at both ends for a year, and says so.
+  // The receiver had not locked the year, so the county counts the member twice for one year and shows the difference.
   expect([(await balance('甲县委', 2024)).reasons['within'], (await balance('甲县委', 2025)).reasons['within']]).toEqual([1, -1])
   const book = await admin.call(getStatisticsPaper, { params: at('南镇', 2025), query: { form: 'EXCEL' } })
   expect(await cellsIn(book)).toEqual(
@@ -204,7 +204,7 @@ test('a locked year never changes; what is written down later is reported late i
   )
 })
 
-test('a locked year stays as it is when the day of somebody’s coming is put right', async () => {
+test("a locked year does not change when a member's arrival date is corrected", async () => {
   const body = memberBody({ name: '改日期的', branchSince: '2024-03-01' })
   const params = { organisationId: testApp.node('北一').id, memberId: randomUUID() }
   await admin.call(putMember, { params, body })
@@ -220,7 +220,7 @@ test('a locked year stays as it is when the day of somebody’s coming is put ri
   expect((await balance('北镇', 2025)).reasons).toEqual({})
 })
 
-test('a province is counted and locked by a job, county by county, to the same figures', async () => {
+test('a job counts and locks a province county by county, with the same figures as a direct count', async () => {
   await enter('丙村党支部', '外县的')
   const memberId = await enter('甲村党支部', '跨县的')
   const body = { branchId: testApp.node('丙村党支部').id, since: '2025-04-01' }
@@ -248,7 +248,7 @@ test('a province is counted and locked by a job, county by county, to the same f
   expect((await admin.call(getStatistics, { params })).figures).toEqual(atOnce.figures)
 })
 
-test('in January the committee has it on 今天, until it is locked', async () => {
+test('in January the committee has a task to lock the year until it is locked', async () => {
   const year = new Date().getFullYear() + 1
   const tasks = async (day: string) => {
     setClock(new Date(`${year + 1}-${day}T09:00:00+08:00`))

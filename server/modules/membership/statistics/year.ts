@@ -1,4 +1,7 @@
-/** A year of an organisation: read at once where that is quick, counted by a job where it is not, and opened into names. */
+/**
+ * Reads an organisation's yearly statistics and the names behind each figure. Small organisations are counted in the request, large ones by
+ * a job.
+ */
 import type { z } from 'zod'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import type { listCounted, Statistics } from '#contract/membership/statistics'
@@ -9,10 +12,10 @@ import { around, linesOf, placesAt, treeAt } from './lines.ts'
 
 export type Year = z.output<typeof Statistics>
 
-/** Members that are counted while somebody waits: those of a large county. */
+/** The most members that are counted within a request: about a large county. */
 const mostAtOnce = 50_000
 
-/** @throws DomainError DATES_DISAGREE */
+/** @throws DomainError DATES_DISAGREE if the year has not begun */
 export function refuseFuture(ctx: Context, year: number): void {
   if (dayOf(ctx.now) <= yearEnd(year - 1))
     throw validationError('DATES_DISAGREE', 'path.year', '这一年还没有开始', 'this year has not begun')
@@ -36,7 +39,7 @@ export interface Count {
   askedAt: string
 }
 
-/** What was counted before a year was locked says nothing of it afterwards. */
+/** Finds the stored count. A count made before the year was locked is ignored once it is locked. */
 export const findCount = (ctx: Context, node: Node, year: number) =>
   ctx.find(sql<Count>`
     select counties, parts, asked_at from statistics.count
@@ -44,7 +47,7 @@ export const findCount = (ctx: Context, node: Node, year: number) =>
 
 export const countiesLeft = ({ counties, parts }: Count): string[] => counties.filter((county) => !(county in parts))
 
-/** @param county null: all */
+/** Calculates the total of each cell. @param county null for all counties */
 export async function sumsOf(ctx: Context, node: Node, year: number, county: string | null): Promise<Sums> {
   const rows = await ctx.query(sql<{ cell: string; count: number }>`
     with ${linesOf(node, year, county)} select cell, sum(gain)::int as count from line group by cell`)
@@ -57,7 +60,7 @@ function added(parts: readonly Sums[]): Sums {
   return sums
 }
 
-/** The sums of a large organisation, once every county is counted. */
+/** Reads the job's progress for a large organisation, and the totals once every county is counted. */
 async function counted(ctx: Context, node: Node, year: number) {
   const count = await findCount(ctx, node, year)
   if (count === undefined) return { counting: { done: 0, total: 0, at: null }, sums: null, isWhole: true }
@@ -69,7 +72,7 @@ async function counted(ctx: Context, node: Node, year: number) {
   }
 }
 
-/** A job that locks a superior may not have come here yet. */
+/** Counts within the request. `isWhole` is false if the job that locks a superior has not reached this organisation yet. */
 async function countedAtOnce(ctx: Context, node: Node, year: number) {
   const { isWhole } = await ctx.get(sql<{ isWhole: boolean }>`
     select coalesce(bool_and(is_whole), true) as is_whole
@@ -77,7 +80,7 @@ async function countedAtOnce(ctx: Context, node: Node, year: number) {
   return { counting: null, sums: await sumsOf(ctx, node, year, null), isWhole }
 }
 
-/** @throws DomainError DATES_DISAGREE */
+/** Returns a year's figures and lock state. @throws DomainError DATES_DISAGREE */
 export async function getYear(ctx: Context, node: Node, year: number): Promise<Year> {
   refuseFuture(ctx, year)
   const locked = (await findLock(ctx, node, year)) ?? null
@@ -90,7 +93,7 @@ export async function getYear(ctx: Context, node: Node, year: number): Promise<Y
 
 export const notCounted = () => domainError('WRONG_STATE', '还没有汇总完，请先汇总。', 'It is not counted yet. Count it first.')
 
-/** Where the lines of a cell are looked for: everywhere at once, or in the counties that have some, one after the other. */
+/** Lists the counties that have rows for a cell, to be queried one by one. Returns `[null]` (one query) for a small organisation. */
 async function placesOf(ctx: Context, node: Node, year: number, cell: string): Promise<(string | null)[]> {
   if (!(await isLarge(ctx, node))) return [null]
   const count = await findCount(ctx, node, year)
@@ -100,7 +103,10 @@ async function placesOf(ctx: Context, node: Node, year: number, cell: string): P
 
 type Names = ReturnsOf<typeof listCounted>
 
-/** The lines of one cell, branch by branch. A page ends with its county. @throws DomainError DATES_DISAGREE, WRONG_STATE */
+/**
+ * Lists the rows counted in one cell, by branch. For a large organisation, a page never spans two counties.
+ * @throws DomainError DATES_DISAGREE, WRONG_STATE
+ */
 export async function listNames(ctx: Context, node: Node, year: number, query: QueryOf<typeof listCounted>): Promise<Names> {
   refuseFuture(ctx, year)
   const { cell, limit, cursor = '0~0' } = query

@@ -1,4 +1,6 @@
-/** Between provinces that trust each other's root key, letter and receipt also go as signed files, and nothing is typed twice. */
+/**
+ * Exchanges transfer letters and receipts as signed files between provinces that trust each other's root key, so that data is not retyped.
+ */
 import { randomUUID } from 'node:crypto'
 import { z } from 'zod'
 import { openWithPast, readAt, refuseAmiss, take, type CaseDetail } from '#modules/core/cases'
@@ -47,7 +49,10 @@ const Letter = z.strictObject({
 })
 const Receipt = z.strictObject({ madeOn: Day, letterNo: line(60), name: line(60), receiver: line(120), receivedOn: Day })
 
-/** Whoever has stolen a key writes any day into a file, so one that was withdrawn moves nobody. @throws DomainError EXCHANGE_UNTRUSTED, and as `openSigned` */
+/**
+ * Verifies a signed file. A withdrawn key is rejected whatever the file's date, because a stolen key can sign any date.
+ * @throws DomainError EXCHANGE_UNTRUSTED, and the errors of `openSigned`
+ */
 async function openTrusted<Content extends { madeOn: string }>(ctx: Context, file: string, type: string, shape: z.ZodType<Content>) {
   const opened = await openSigned(ctx, file, type, shape)
   const { name, withdrawnAsOf } = opened.partner
@@ -72,7 +77,10 @@ async function letterOf(ctx: Context, { secrets }: Services, whole: CaseDetail):
   >
 }
 
-/** The letter that is out, or the receipt for somebody who has arrived. Nothing goes to the army as a file. @throws DomainError NOT_FOUND, WRONG_STATE */
+/**
+ * Signs the valid letter of an outbound transfer, or the receipt of an inbound one. Transfers to the army have no file.
+ * @throws DomainError NOT_FOUND, WRONG_STATE
+ */
 export async function fileOf(ctx: Context, services: Services, node: Node, caseId: string): Promise<{ text: string; name: string }> {
   const { whole, reader } = await readAt(ctx, services, node, caseId)
   const { procedure, life, rows } = whole
@@ -111,7 +119,10 @@ async function takeLetter(ctx: Context, services: Services, node: Node, file: st
   return id
 }
 
-/** Only the province to which the letter went signs it. It may answer any letter of the case: whoever went with one that was given up for lost has gone all the same. */
+/**
+ * Imports a receipt, which the destination province must have signed. It may refer to any letter of the case, because the member may have
+ * used a letter that was reported lost.
+ */
 async function takeReceipt(ctx: Context, services: Services, node: Node, file: string): Promise<string> {
   const { partner, content } = await openTrusted(ctx, file, types.receipt, Receipt)
   const { letterNo, name, receivedOn } = content
@@ -135,7 +146,11 @@ async function takeReceipt(ctx: Context, services: Services, node: Node, file: s
   return whole.id
 }
 
-/** @returns the case that it has opened or ended @throws DomainError KIND_NOT_APPLICABLE for anybody but the committee itself */
+/**
+ * Imports a signed letter or receipt.
+ * @returns the id of the case that it opened or closed
+ * @throws DomainError KIND_NOT_APPLICABLE unless the caller's post is at the committee itself
+ */
 export function takeFile(ctx: Context, services: Services, node: Node, file: string): Promise<string> {
   if (ctx.post.node.id !== node.id)
     throw domainError(

@@ -1,4 +1,4 @@
-/** 在途转接: everything that leaves or comes to an organisation and those below it, and which of it is stuck. */
+/** Transfers in transit (在途转接): lists open transfers into or out of an organisation's subtree, and marks the stuck ones. */
 import { listedIn } from '#modules/core/cases'
 import type { ReturnsOf } from '#contract/operation'
 import { holds } from '#contract/roles'
@@ -92,7 +92,7 @@ export async function listAt(ctx: Context, keys: Pick<Services, 'secrets'>, node
   return { items, total, stuck }
 }
 
-/** One line for a committee or department below which something is stuck. */
+/** Returns one summary task for a committee or department that has stuck transfers in its subtree. */
 export async function stuckTasks(ctx: Context): Promise<Task[]> {
   const { post } = ctx
   if (!holds(post.role, 'change:organisation')) return []

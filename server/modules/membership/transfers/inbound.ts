@@ -1,4 +1,4 @@
-/** A member comes from another province or the army. They are known by their identity number, never by name and birthday. */
+/** Inbound transfer from another province or the army. The member is identified by identity number, never by name and birthday. */
 import { randomUUID } from 'node:crypto'
 import { type StepHooks, transfersMembers } from '#modules/core/cases'
 import { atBranch, refuseTaken, transferIn } from '#modules/directory/members'
@@ -10,7 +10,7 @@ import { awaitedAt, keepRow, mustBeCommittee, refuseExpired, textOf } from './ro
 
 const personIn = (answers: Answers) => answers['person'] as Person
 
-/** The same letter, however its committee was spelt. */
+/** Identifies a letter regardless of how the issuing committee's name was typed. */
 const hashOfLetter = (answers: Answers): Buffer =>
   hashOf([
     textOf(answers, 'letterNo').replaceAll(/\D/g, ''),
@@ -20,8 +20,8 @@ const hashOfLetter = (answers: Answers): Buffer =>
   ])
 
 /**
- * What follows from a letter that can be used.
- * @throws DomainError WRONG_STATE when it has expired or was used, DATES_DISAGREE, IDENTITY_NUMBER_TAKEN
+ * Validates an inbound letter and returns the answers derived from it.
+ * @throws DomainError WRONG_STATE if it has expired or was already used, DATES_DISAGREE, IDENTITY_NUMBER_TAKEN
  */
 export async function readLetter(ctx: Context, services: Services, committee: Node, said: Answers): Promise<Answers> {
   const { identityNumber } = personIn(said)
@@ -67,7 +67,7 @@ export const ofComing: Partial<StepHooks> = {
   },
   async moved(ctx, services, whole, added) {
     const { answers } = whole.life
-    // What one committee has refused may be taken to another.
+    // Release the hash of a rejected letter, so that the member can present it to another committee.
     await keepRow(ctx, whole, stateOf(whole.life) === 'REFUSED' ? null : hashOfLetter(answers))
     if (!added.some(({ step }) => step === 'arrive')) return
     const branch = await awaitedAt(ctx, whole)

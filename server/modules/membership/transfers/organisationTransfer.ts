@@ -1,4 +1,4 @@
-/** A whole organisation comes under another committee: a change of the tree, for which the case has gathered three hands. */
+/** Transfers a whole organisation to another committee (整建制转接). The tree changes after three people have agreed in the case. */
 import { type StepHooks, transfersMembers } from '#modules/core/cases'
 import { atBranch, rostersWithin } from '#modules/directory/members'
 import { carryOutChange, previewChange, superiorsOf, ancestorsOf } from '#modules/directory/organisations'
@@ -7,11 +7,11 @@ import type { Answers } from '#procedures'
 import { dayOf } from '#rules'
 import { chosenOf, keepRow, mustBeCommittee, ownerOf, textOf } from './row.ts'
 
-/** A letter names no more than these; the rest stand on the roster. */
+/** The most names that a letter lists. With more members, it gives only their number. */
 const mostNamed = 200
 const longestNumber = 60
 
-/** @throws DomainError INVALID unless it stands below the sender */
+/** Returns the organisation to transfer. @throws DomainError INVALID unless it is below the sender */
 async function movingOf(ctx: Context, sender: Node, answers: Answers): Promise<Node> {
   const moving = await chosenOf(ctx, answers, 'moving')
   if (moving !== undefined && moving.id !== sender.id && moving.path.startsWith(sender.path) && moving.kind !== 'GROUP') return moving
@@ -23,7 +23,7 @@ async function movingOf(ctx: Context, sender: Node, answers: Answers): Promise<N
   )
 }
 
-/** The tree is changed by whoever stands above both ends, and nobody in the case does. */
+/** Runs work with the province's scope. A tree change needs a scope that covers both committees, and no user in the case has one. */
 async function aboveBoth<T>(ctx: Context, moving: Node, work: (above: Context) => Promise<T>): Promise<T> {
   const [province = moving] = ancestorsOf(moving.path, await superiorsOf(ctx, [moving.path]))
   return atBranch(ctx, province, work)

@@ -1,4 +1,4 @@
-/** A member of the province goes elsewhere: what is on record comes into the letter, and with the arrival or the receipt the home changes. */
+/** Outbound transfer of a member. The letter is filled from the records, and the home branch changes on arrival or on receipt. */
 import { committeeOf, type StepHooks, type EntryRow, type CaseDetail } from '#modules/core/cases'
 import { paidUntil } from '#modules/membership/dues'
 import { atBranch, holdsMembers, introduced, type Known, memberOf, mustBeFreeToGo, transfer, transferOut } from '#modules/directory/members'
@@ -12,11 +12,14 @@ import { awaitedAt, chosenOf, keepRow, memberIdOf, ownerOf, refuseExpired, textO
 interface Standing {
   committee: Node
   member: Known
-  /** Where they belong now: after a merger or a split it is not the branch that asked. */
+  /** The member's current branch. After a merger or split it differs from the requesting branch. */
   branch: Node
 }
 
-/** Where the member stands now, or why the letter holds no more: the committee that wrote it answers for its own members only. */
+/**
+ * Loads the member's current affiliation, or returns why the letter is no longer valid: `STANDING` (membership status changed) or `MOVED`
+ * (the member left the issuing committee, which is responsible only for its own members).
+ */
 export async function standingOf(ctx: Context, whole: CaseDetail): Promise<Standing | 'STANDING' | 'MOVED'> {
   const committee = await committeeOf(ctx, await ownerOf(ctx, whole))
   if (committee === undefined) return 'MOVED'
@@ -26,7 +29,7 @@ export async function standingOf(ctx: Context, whole: CaseDetail): Promise<Stand
   return member.attends ? { committee, member, branch } : 'STANDING'
 }
 
-/** Whoever receives is not told what has happened. @throws DomainError WRONG_STATE */
+/** Checks that the member can still be transferred. The error does not reveal the cause to the receiver. @throws DomainError WRONG_STATE */
 export async function mustStand(ctx: Context, whole: CaseDetail): Promise<Standing> {
   const standing = await standingOf(ctx, whole)
   if (typeof standing !== 'string') {
@@ -40,7 +43,7 @@ export async function mustStand(ctx: Context, whole: CaseDetail): Promise<Standi
   )
 }
 
-/** The lock keeps two that are sent at once apart. @throws DomainError WRONG_STATE */
+/** Allows one open transfer per member. The lock serializes concurrent requests. @throws DomainError WRONG_STATE */
 async function refuseSecond(ctx: Context, memberId: string): Promise<void> {
   await advisoryLock(ctx, `transfer ${memberId}`)
   const other = await ctx.find(sql<{ end: string }>`
@@ -54,7 +57,7 @@ async function refuseSecond(ctx: Context, memberId: string): Promise<void> {
   )
 }
 
-/** 党费交至, as the last day of that month; undefined where the dues are kept on paper. */
+/** Returns the last day of the month up to which dues are paid (党费交至), or undefined if dues are recorded on paper. */
 async function duesOnRecord(ctx: Context, branch: Node, memberId: string): Promise<string | undefined> {
   const month = await atBranch(ctx, branch, (there) => paidUntil(there, branch.county, memberId))
   return month === null ? undefined : endOfMonth(`${month}-01`)
@@ -62,7 +65,7 @@ async function duesOnRecord(ctx: Context, branch: Node, memberId: string): Promi
 
 const issuesOf = ({ rows }: CaseDetail): EntryRow[] => rows.filter(({ step }) => step === 'issue')
 
-/** What the letter says today. Its number is that of the case and its place among the letters of the case. */
+/** Builds the letter from today's records. Its number is the case number plus a sequence number within the case. */
 async function letterFor(ctx: Context, whole: CaseDetail): Promise<Answers> {
   const { county, number, life, rows } = whole
   const { committee, member, branch } = await mustStand(ctx, whole)
@@ -100,7 +103,7 @@ async function letterFor(ctx: Context, whole: CaseDetail): Promise<Answers> {
   }
 }
 
-/** @throws DomainError DATES_DISAGREE */
+/** @throws DomainError DATES_DISAGREE if the receipt is dated before the first letter */
 function refuseBeforeLetter(whole: CaseDetail, receivedOn: string): void {
   const first = issuesOf(whole)[0]?.on ?? ''
   if (receivedOn >= first) return
@@ -113,7 +116,7 @@ function refuseBeforeLetter(whole: CaseDetail, receivedOn: string): void {
   )
 }
 
-/** From today on: until now the sender has looked after them, whatever day a receipt bears. */
+/** Changes the home branch as of today, whatever the receipt's date, because the sender has been responsible until now. */
 async function changeHome(ctx: Context, services: Services, whole: CaseDetail, arrives: boolean): Promise<void> {
   const { answers } = whole.life
   const { committee, member, branch } = await mustStand(ctx, whole)

@@ -1,4 +1,4 @@
-/** What happens to a transfer on its way: the letter expires, the member dies or goes elsewhere, the branch that awaits them ends. */
+/** Updates open transfers when the letter expires, the member dies or moves elsewhere, or the receiving branch ends. */
 import { randomUUID } from 'node:crypto'
 import { moveByItself, readCaseDetail, type CaseDetail } from '#modules/core/cases'
 import { findNode, followMove } from '#modules/directory/organisations'
@@ -31,11 +31,11 @@ export const followOthers: Projection = {
       update transfers.transfer set look_on = platform.today() where is_open and (member_id = any(${ids}::uuid[]) ${ofPlaces}) returning id`)
     if (touched.length > 0) await addJob(ctx, 'transfers.look', {}, { key: 'transfers.look' })
   },
-  // Looking again changes nothing.
+  // Rechecking a transfer is idempotent, so there is nothing to reset.
   async reset() {},
 }
 
-/** The step that the machine owes this case, with what it brings. */
+/** Returns the automatic step that is due for this case, with its answers. */
 async function owedIn(ctx: Context, whole: CaseDetail): Promise<[step: string, brought?: Record<string, unknown>] | undefined> {
   const { life, procedure, offices } = whole
   const standing = procedure === 'transfer' ? await standingOf(ctx, whole) : undefined
@@ -62,7 +62,10 @@ async function lookAt(ctx: Context, services: Services, { county, id }: { county
   if (step !== undefined) await moveByItself(ctx, services, whole, step, randomUUID(), brought)
 }
 
-/** Every night at 00:05, Asia/Shanghai, before what is late is raised; and whenever something has changed. Each case in a transaction of its own. */
+/**
+ * Rechecks due transfers, each in its own transaction. Runs after relevant events, and nightly at 00:05 Asia/Shanghai, before overdue cases
+ * are escalated.
+ */
 export const look = (services: Services): Job => ({
   name: 'transfers.look',
   cron: '5 16 * * *',
@@ -73,7 +76,7 @@ export const look = (services: Services): Job => ({
     )
     for (const one of due)
       await within((ctx) => lookAt(ctx, services, one)).catch(async (error: unknown) => {
-        services.log.error({ case: one.id, error }, 'a transfer could not be looked at; it is tried again tomorrow')
+        services.log.error({ case: one.id, error }, 'failed to recheck a transfer; retrying tomorrow')
         await within((ctx) =>
           ctx.query(
             sql`update transfers.transfer set look_on = ${addDays(dayOf(ctx.now), 1)} where county = ${one.county} and id = ${one.id}`,

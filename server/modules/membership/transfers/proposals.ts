@@ -1,4 +1,4 @@
-/** 应转尽转: a floating member who has been at one place for half a year is proposed a transfer, with every answer that is known. Source: FLOW-TRANSFER. */
+/** Proposes a prefilled transfer for a floating member who has stayed in one place for six months (应转尽转). Source: FLOW-TRANSFER. */
 import { committeeOf } from '#modules/core/cases'
 import { otherProvinces } from '#contract/codes'
 import type { ReturnsOf } from '#contract/operation'
@@ -12,7 +12,7 @@ import { cite, dated } from '#rules'
 
 type Proposal = ReturnsOf<typeof listProposals>['items'][number] & { since: string; isTalkedOver: boolean }
 
-/** The caller's own, and those of the branch for which they work. Nobody whose transfer is under way. */
+/** Lists proposals for the caller and for the members of the branch of their post. Members with an open transfer are left out. */
 export async function proposalsFor(ctx: Context): Promise<Proposal[]> {
   const { post } = ctx.caller
   const { subjectId } = ctx.account
@@ -44,7 +44,7 @@ export async function proposalsFor(ctx: Context): Promise<Proposal[]> {
   return proposals
 }
 
-/** Where somebody is, and to whom their letter would go: the committee of their host, or another province. */
+/** Returns the member's location and the letter's destination: the host's committee, or another province. */
 async function destinationOf(ctx: Context, hostId: string | null, areaCode: string) {
   if (hostId === null) {
     const province = areaCode.slice(0, 2)
@@ -58,7 +58,7 @@ async function destinationOf(ctx: Context, hostId: string | null, areaCode: stri
   return { at: { zh: host.name, en: host.name }, to: { zh: above.name, en: above.name }, answers: { where: 'INSIDE', committee } }
 }
 
-/** It stands on the member's 今天 until they ask, or their branch has talked it over with them. */
+/** Shows the proposal on the member's Today page (今天) until they request the transfer or their branch has discussed it with them. */
 export const proposedTasks = async (ctx: Context): Promise<Task[]> =>
   (await proposalsFor(ctx))
     .filter(({ isTalkedOver }) => !isTalkedOver)

@@ -1,4 +1,6 @@
-/** The member's own turn: with the letter they go to where they are awaited. It stands on their 今天 until somebody there has taken them in. */
+/**
+ * The member's task to report to the receiving organisation with the letter. It stays on their Today page (今天) until arrival is recorded.
+ */
 import { nameOf } from '#modules/directory/organisations'
 import { type Context, sql, type Task } from '#platform'
 import { addDays } from '#rules'

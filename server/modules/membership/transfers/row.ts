@@ -1,11 +1,11 @@
-/** What all three kinds of transfer share: the row by which a case is found, and what stands in the way of taking somebody in. */
+/** Code shared by the three transfer procedures: the `transfers.transfer` index row, and the checks before a member is received. */
 import { transfersMembers, type CaseDetail } from '#modules/core/cases'
 import { findNode } from '#modules/directory/organisations'
 import { domainError, type Context, DomainError, type Node, put } from '#platform'
 import { type Answers, dueHere, isChosen, isMember, remindDaysOf, stateOf } from '#procedures'
 import { addDays, dated, dayOf } from '#rules'
 
-/** A text or a day; empty where nothing was answered. */
+/** Returns a text or date answer, or an empty string if it is missing. */
 export const textOf = (answers: Answers, key: string): string => (typeof answers[key] === 'string' ? answers[key] : '')
 
 export const chosenOf = (ctx: Context, answers: Answers, key: string): Promise<Node | undefined> =>
@@ -13,19 +13,19 @@ export const chosenOf = (ctx: Context, answers: Answers, key: string): Promise<N
 
 export const memberIdOf = (answers: Answers): string | null => (isMember(answers['member']) ? answers['member'].memberId : null)
 
-/** The organisation whose case it is. */
+/** Returns the organisation that owns the case. */
 export async function ownerOf(ctx: Context, { organisationId }: CaseDetail): Promise<Node> {
   const node = organisationId === null ? undefined : await findNode(ctx, organisationId)
   if (node === undefined) throw new DomainError('NOT_FOUND')
   return node
 }
 
-/** States in which a letter is on its way, and expires. */
+/** States in which a letter is in transit and can expire. */
 export const travelling: readonly string[] = ['SENT', 'PLACING', 'ACCEPTED', 'AWAY']
-/** Nothing goes on here by itself. */
+/** States in which the transfer stops until the sender acts. */
 export const stranded: readonly string[] = ['RETURNED', 'EXPIRED']
 
-/** Brings the row to what the case says. @param letterHash of a letter from outside */
+/** Updates the index row from the case. @param letterHash identifies an inbound letter */
 export async function keepRow(ctx: Context, whole: CaseDetail, letterHash: Buffer | null = null): Promise<void> {
   const { county, id, defined, life, closedOn, procedure, rows, offices } = whole
   const state = stateOf(life)
@@ -53,7 +53,7 @@ export async function keepRow(ctx: Context, whole: CaseDetail, letterHash: Buffe
   )
 }
 
-/** The night may not have looked at it yet. @throws DomainError WRONG_STATE */
+/** Checks the expiry date directly, because the nightly job may not have run yet. @throws DomainError WRONG_STATE */
 export function refuseExpired(ctx: Context, { life }: CaseDetail): void {
   const until = textOf(life.answers, 'validUntil')
   if (until >= dayOf(ctx.now)) return
@@ -65,7 +65,7 @@ export function refuseExpired(ctx: Context, { life }: CaseDetail): void {
   )
 }
 
-/** The branch at which somebody is awaited. @throws DomainError WRONG_STATE when it has ended, or is another committee's by now */
+/** Returns the receiving branch. @throws DomainError WRONG_STATE if it has ended or now belongs to another committee */
 export async function awaitedAt(ctx: Context, { life, offices }: CaseDetail): Promise<Node> {
   const branch = await chosenOf(ctx, life.answers, 'newBranch')
   if (branch?.ended === false && branch.path.startsWith(offices.get('receiver')?.path ?? '-')) return branch
@@ -76,7 +76,7 @@ export async function awaitedAt(ctx: Context, { life, offices }: CaseDetail): Pr
   )
 }
 
-/** @throws DomainError KIND_NOT_APPLICABLE */
+/** @throws DomainError KIND_NOT_APPLICABLE unless the organisation is a committee that handles transfers */
 export function mustBeCommittee(node: Node | null): Node {
   if (node !== null && transfersMembers(node)) return node
   throw domainError('KIND_NOT_APPLICABLE', '这件事由基层党委办理，请交给上级党委。', 'A committee does this; please hand it to yours.')

@@ -1,4 +1,7 @@
-/** Given two townships in two prefectures and a partner province: members go, come, and meet with bad luck on the way. The year is 2026, and its days pass. */
+/**
+ * Tests outbound, inbound and failed transfers between townships in two prefectures and a partner province. The clock starts in January
+ * 2026 and advances from test to test.
+ */
 import { randomUUID } from 'node:crypto'
 import { calculateJwkThumbprint, CompactSign, decodeJwt } from 'jose'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -31,7 +34,7 @@ import { smallTree } from '../../../test/tree.ts'
 const { acceptTransfer, approveTransfer, askTransfer, chosen, openAt, readCase, sayArrived, stepAt } = drive
 const branchOf = (name: string, above: string, county: string): TestOrganisation => ({ name, kind: 'BRANCH', above, county })
 const tree: TestOrganisation[] = [
-  // Most village branches stand below a general branch, which decides nothing for them.
+  // Most village branches are under a general branch, which does not approve their transfers.
   ...smallTree.flatMap((one): TestOrganisation[] =>
     one.name === '甲村党支部'
       ? [
@@ -64,7 +67,7 @@ const today = () => dayOf(new Date())
 const node = (name: string) => testApp.node(name)
 const inWords = (day: string) => formatDay(day, '').zh
 
-/** It is that morning, and everybody has signed in again. */
+/** Sets the clock to the morning of that day and signs all users in again. */
 async function on(day: string): Promise<void> {
   await testApp.catchUp()
   setClock(`${day}T09:00:00+08:00`)
@@ -117,7 +120,7 @@ const takeIn = async ({ who, at }: drive.Hand, file: string) =>
 const fileOf = async ({ who, at }: drive.Hand, caseId: string) =>
   decodeJwt(String(await who.call(getTransferFile, { params: { organisationId: at.id, caseId } })))
 
-/** Awaited at a branch of 乙镇. */
+/** Starts a transfer and advances it until a branch of 乙镇 expects the member. */
 async function onTheWay(member: Member, to = '丙村党支部', branch = hands.branch): Promise<string> {
   const caseId = await askTransfer(branch, member, node('乙镇党委'))
   await approveTransfer(hands.sender, caseId)
@@ -125,7 +128,7 @@ async function onTheWay(member: Member, to = '丙村党支部', branch = hands.b
   return caseId
 }
 
-/** What a paper letter from outside says. */
+/** Builds the form answers for an inbound paper letter. */
 const letterFrom = (name: string, more: object = {}) => ({
   issuer: '中共东莞市长安镇委员会',
   letterNo: '长字〔2026〕17号',
@@ -141,7 +144,7 @@ const letterFrom = (name: string, more: object = {}) => ({
   ...more,
 })
 
-test('what was worked out by hand stands on the papers', async () => {
+test('letters and receipts show the dates that the test vectors expect', async () => {
   const committees: Record<string, string> = { 532530: '甲镇党委', 532501: '丁镇党委', 530602: '乙镇党委' }
   const letters = letterVectors.map(({ issuedOn, to, wanted, bornOn, gives }) => ({
     day: issuedOn,
@@ -164,7 +167,7 @@ test('what was worked out by hand stands on the papers', async () => {
   const receipts = receiptVectors.map(({ arrivedOn, gives }) => ({
     day: arrivedOn,
     check: async () => {
-      // In the county for which they were worked out.
+      // Use the county for which the vectors were calculated.
       const { sender: committee, branch } = hands
       const caseId = await openAt(committee, 'transfer-in', letterFrom('罗回执'))
       await acceptTransfer(committee, caseId, branch.at)
@@ -183,7 +186,7 @@ test('what was worked out by hand stands on the papers', async () => {
 }, 120_000)
 
 describe('inside the province', () => {
-  test('each hand-over is on 今天, and the home changes only when the branch says “arrived”', async () => {
+  test('each step creates a task, and the home branch changes only when the new branch confirms arrival', async () => {
     const { branch, sender, receiver, home } = hands
     const member = await somebody('白世志', { ethnicity: '16' })
     const own = await testApp.signIn('MEMBER', '甲村党支部', member)
@@ -223,7 +226,7 @@ describe('inside the province', () => {
     expect(await textOf(sender, caseId, 'arrive')).toContain('本人于2026年10月12日到丙村党支部报到')
   })
 
-  test('two at once are one; of two with the same name and birthday the one who asked goes', async () => {
+  test('only one of two concurrent requests succeeds, and a member with the same name and birthday is not moved', async () => {
     const [one, twin] = [await somebody('王伟'), await somebody('王伟')]
     const both = await Promise.allSettled(['乙镇党委', '丁镇党委'].map((to) => askTransfer(hands.branch, one, node(to))))
     expect(both.map(({ status }) => status).toSorted()).toEqual(['fulfilled', 'rejected'])
@@ -233,12 +236,12 @@ describe('inside the province', () => {
     await stepAt(hands.sender, both.find((each) => each.status === 'fulfilled')?.value ?? '', 'decline', { reason: '去向没有定' })
   })
 
-  test('dues on record are not asked for, and the letter says what was paid by the day it is written', async () => {
+  test('recorded dues need no confirmation, and the letter shows what was paid by its issue date', async () => {
     const { branch, sender } = hands
     const [member, village] = [await somebody('杨交清'), node('甲村党支部')]
     await nameClerks(branch.who, village)
     await assess(branch.who, village, member.memberId, { fen: 300_000 })
-    // Nothing is paid yet, and the book knows it: nobody is asked, so no letter says “this month”.
+    // The ledger shows that nothing is paid yet. The branch is not asked, so it cannot claim that this month is paid.
     const caseId = await openAt(branch, 'transfer', { member, ...drive.destination(node('乙镇党委')), cause: 'HOME' })
     expect(await stateOf(caseId)).toBe('APPROVING')
     await collect(branch.who, village, [member.memberId], { until: '2026-11' })
@@ -247,14 +250,14 @@ describe('inside the province', () => {
     await stepAt(sender, caseId, 'cancel', { reason: '不搬了' })
   })
 
-  test('whoever asked does not approve', async () => {
+  test('the requester cannot approve the transfer', async () => {
     const forBranch = { who: hands.sender.who, at: node('甲村党支部') }
     const caseId = await askTransfer(forBranch, await somebody('陶正学'), node('乙镇党委'))
     await expect(approveTransfer(hands.sender, caseId)).rejects.toThrow('was refused')
     await stepAt(hands.department, caseId, 'decline', { reason: '请支部提出' })
   })
 
-  test('nor does the secretary of a floating organisation above the branch: the committee does', async () => {
+  test('the committee decides a transfer, not the secretary of a floating organisation above the branch', async () => {
     const above = { who: await testApp.signIn('BRANCH_SECRETARY', '驻昆党总支'), at: node('驻昆党总支') }
     const branch = { who: await testApp.signIn('RECORDER', '驻昆一支部'), at: node('驻昆一支部') }
     const caseId = await askTransfer(branch, await somebody('陶在昆', {}, '驻昆一支部'), node('乙镇党委'))
@@ -262,7 +265,7 @@ describe('inside the province', () => {
     await stepAt(hands.sender, caseId, 'decline', { reason: '去向没有定' })
   })
 
-  test('is refused only with a reason; what is sent back, late or expired is on the radar of both sides, and goes on with a new letter', async () => {
+  test('a rejection needs a reason; returned and late transfers are listed as stuck; an expired one continues with a new letter', async () => {
     const { sender, receiver, department, home } = hands
     const member = await somebody('黄开才')
     const caseId = await askTransfer(hands.branch, member, node('乙镇党委'))
@@ -289,18 +292,21 @@ describe('inside the province', () => {
     expect(await homeOf(member)).toBe('丙村党支部')
   })
 
-  test.each(['DIED', 'REMOVED'] as const)('lapses when the member has %s on the way, and the receiver is not told why', async (kind) => {
-    const member = await somebody('普老三')
-    const caseId = await onTheWay(member)
-    await testApp.inside((ctx) =>
-      changeStanding(ctx, testApp.app.services, '532530', member.memberId, { kind, on: today(), paper: '证明' }),
-    )
-    await expect(sayArrived(hands.home, caseId)).rejects.toThrow('情况有变化')
-    await look()
-    expect([await stateOf(caseId), await homeOf(member)]).toEqual(['LAPSED', '甲村党支部'])
-  })
+  test.each(['DIED', 'REMOVED'] as const)(
+    'a transfer lapses when the member is recorded as %s, and the receiver does not see why',
+    async (kind) => {
+      const member = await somebody('普老三')
+      const caseId = await onTheWay(member)
+      await testApp.inside((ctx) =>
+        changeStanding(ctx, testApp.app.services, '532530', member.memberId, { kind, on: today(), paper: '证明' }),
+      )
+      await expect(sayArrived(hands.home, caseId)).rejects.toThrow('情况有变化')
+      await look()
+      expect([await stateOf(caseId), await homeOf(member)]).toEqual(['LAPSED', '甲村党支部'])
+    },
+  )
 
-  test('goes on when both branches are merged in the middle of it', async () => {
+  test('a transfer continues when both branches are merged while it is open', async () => {
     const member = await somebody('刀玉香', {}, '戊村党支部')
     const caseId = await onTheWay(member, '丁村党支部', {
       who: await testApp.signIn('BRANCH_SECRETARY', '戊村党支部'),
@@ -328,7 +334,7 @@ describe('inside the province', () => {
     ])
   })
 
-  test('whoever has written about themselves for this year’s review finds it in the new branch', async () => {
+  test("this year's self-assessment moves with the member to the new branch", async () => {
     const member = await somebody('李自评')
     const own = await testApp.signIn('MEMBER', '甲村党支部', member)
     for (const { who, at } of [hands.branch, hands.home])
@@ -342,7 +348,7 @@ describe('inside the province', () => {
     })
   })
 
-  test('a floating member who has settled is proposed it with every answer, and is not away any more once there', async () => {
+  test('a settled floating member gets a prefilled proposal, and their registration closes on arrival', async () => {
     const member = await somebody('陈务工')
     const own = await testApp.signIn('MEMBER', '甲村党支部', member)
     const [registrationId, outOn] = [randomUUID(), addMonths(today(), -7)]
@@ -373,7 +379,7 @@ describe('inside the province', () => {
     expect(await hands.branch.who.call(getRegistration, { params })).toMatchObject({ state: 'CLOSED', pass: { state: 'CLOSED' } })
   })
 
-  test('a whole branch goes to another county by sender, department and receiver', async () => {
+  test('a whole branch moves to another county once sender, department and receiver agree', async () => {
     const { sender, department, receiver } = hands
     const member = await somebody('茶一', {}, '茶厂党支部')
     const asked = { moving: chosen(node('茶厂党支部')), committee: chosen(node('乙镇党委')), documentNo: '甲党发〔2026〕9号' }
@@ -394,8 +400,8 @@ describe('inside the province', () => {
   })
 })
 
-describe('beyond the province', () => {
-  test('by signed files a member goes, and comes back as a new record', async () => {
+describe('outside the province', () => {
+  test('a member leaves by signed files and returns with a new record', async () => {
     const { sender, receiver, home } = hands
     const member = await somebody('罗出省')
     const caseId = await askTransfer(hands.branch, member, '中共东莞市长安镇委员会')
@@ -432,7 +438,7 @@ describe('beyond the province', () => {
   test.each([
     { where: 'ARMY', addressee: '某部政治工作处' },
     { ...drive.destination('中共义乌市委组织部'), province: '33' },
-  ])('a partner signs no receipt for a letter to $addressee', async (to) => {
+  ])('a partner province cannot sign the receipt for a letter to $addressee', async (to) => {
     const { branch, sender } = hands
     const caseId = await openAt(branch, 'transfer', { member: await somebody('罗他处'), ...to, cause: 'WORK' })
     await drive.confirmTransfer(branch, caseId)
@@ -442,7 +448,7 @@ describe('beyond the province', () => {
     await stepAt(sender, caseId, 'cancel', { reason: '不去了' })
   })
 
-  test('whoever has settled in another province is proposed it too, and asked only for the committee there', async () => {
+  test('a member who settled in another province gets a proposal that asks only for the receiving committee', async () => {
     const { branch, sender } = hands
     const member = await somebody('陈在粤')
     const params = { organisationId: branch.at.id, registrationId: randomUUID() }
@@ -459,7 +465,7 @@ describe('beyond the province', () => {
     expect(await branch.who.call(getRegistration, { params })).toMatchObject({ state: 'CLOSED' })
   })
 
-  test('whoever has left by paper has no record and no post here', async () => {
+  test('a member who left with a paper letter has no record and no post', async () => {
     const member = await somebody('李南下')
     const own = await testApp.signIn('MEMBER', '甲村党支部', member)
     await drive.transferAway(member, hands, today())
@@ -467,7 +473,7 @@ describe('beyond the province', () => {
     expect([held, await homeOf(member)]).toEqual([[], undefined])
   })
 
-  test('no office outlasts the leaving, and no committee ends one that is not its to end', async () => {
+  test('leaving ends all posts, and is blocked by a post that the committee may not end', async () => {
     const [below, above] = [await somebody('李兼职'), await somebody('李部长')]
     const recorder = await testApp.signIn('RECORDER', '乙村党支部', below)
     await testApp.signIn('ORG_DEPARTMENT', '甲县委', above)
@@ -479,7 +485,7 @@ describe('beyond the province', () => {
     await stepAt(hands.sender, caseId, 'cancel', { reason: '不去了' })
   })
 
-  test('whoever sends a letter elsewhere than was asked does not also say that it has arrived', async () => {
+  test('the user who redirected a letter cannot also record its receipt', async () => {
     const { sender, receiver, department } = hands
     const member = await somebody('王被推')
     const caseId = await askTransfer(hands.branch, member, node('乙镇党委'))
@@ -491,7 +497,7 @@ describe('beyond the province', () => {
     expect(await homeOf(member)).toBeUndefined()
   })
 
-  test('a paper letter is lost and found a year later: going, its receipt counts from the day it is entered; coming, it is no good', async () => {
+  test('a receipt that is a year late takes effect on the day it is entered, and an expired inbound letter is rejected', async () => {
     const { branch, sender, receiver } = hands
     const [member, issuedOn] = [await somebody('张参军'), today()]
     const caseId = await openAt(branch, 'transfer', { member, where: 'ARMY', addressee: '某部政治工作处', cause: 'SERVICE' })
@@ -509,7 +515,7 @@ describe('beyond the province', () => {
     await expect(openAt(receiver, 'transfer-in', letterFrom('迟到', { issuedOn }))).rejects.toThrow('请本人联系原党委重开')
   })
 
-  test('a key that was withdrawn signs nothing new by dating the file back', async () => {
+  test('a file signed with a withdrawn key is rejected even if it is backdated', async () => {
     const { sender, receiver, province, second } = hands
     const caseId = await askTransfer(hands.branch, await somebody('罗被盗'), '中共东莞市长安镇委员会')
     await approveTransfer(sender, caseId)

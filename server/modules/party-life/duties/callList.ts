@@ -1,11 +1,14 @@
-/** Whom to ring: people expected at a gathering soon, or asked to rate each other, whom neither the app nor a text message reaches. A list; nobody ticks anything. */
+/**
+ * The secretary's read-only call list: members who are expected at a gathering soon or asked for a peer rating, but who cannot be reached
+ * by app or SMS.
+ */
 import type { listToRing as contract } from '#contract/party-life/duties'
 import type { ReturnsOf } from '#contract/operation'
 import { awaitedAt } from '#modules/party-life/meetings'
 import { type Context, type Node, reachedByPhone } from '#platform'
 import { ratingNow } from '#modules/party-life/reviews'
 
-/** What everybody can be told of otherwise is left out. */
+/** Lists the members to phone, grouped by gathering or review. Omits a group if all its members can be reached by app or SMS. */
 export async function listToRing(ctx: Context, node: Node): Promise<ReturnsOf<typeof contract>> {
   const [awaited, rating] = [await awaitedAt(ctx, node), await ratingNow(ctx, node)]
   const reached = await reachedByPhone(ctx, [...new Set([...awaited, ...(rating?.people ?? [])].map(({ memberId }) => memberId))])

@@ -1,4 +1,4 @@
-/** What the duties of organisations are computed from, loaded for many at once. */
+/** Loads the inputs of the duty calculation for many organisations at once. */
 import { heldSegments, recordsFrom } from '#modules/party-life/meetings'
 import { talliesOf } from '#modules/directory/members'
 import { findGoLiveDay, type OrganisationFacts } from '#modules/directory/organisations'
@@ -12,7 +12,7 @@ export interface Looked {
   record: OnRecord[]
 }
 
-/** Adds members and what is on record to these organisations: one query for the members, one for each county's gatherings. */
+/** Loads the member counts and records of these organisations. Uses one query for members and one per county for gatherings. */
 export async function lookAt(ctx: Context, organisations: readonly OrganisationFacts[], today = dayOf(ctx.now)): Promise<Looked[]> {
   const [members, held, reviews, begun, goLiveOn] = await Promise.all([
     countMembers(ctx, organisations),
@@ -32,7 +32,7 @@ export async function lookAt(ctx: Context, organisations: readonly OrganisationF
   }))
 }
 
-/** A review that was closed counts for the year it is of, once: also when no gathering on record bears its name. */
+/** Adds closed reviews to the records. A closed review counts once for its year, even if no gathering was recorded for it. */
 function withReviews(held: OnRecord[], reviews: readonly ClosedReview[]): OnRecord[] {
   const kind = 'DEMOCRATIC_REVIEW'
   const years = held.filter((segment) => segment.kind === kind && segment.valid).map(({ heldOn }) => heldOn.slice(0, 4))

@@ -1,4 +1,4 @@
-/** Given a village branch with 11 members, when it meets, changes, moves or lets the calendar pass, then its duties say so. */
+/** Tests how the duties of a village branch with 11 members change with gatherings, structural changes, moves and time. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { listDuties, summariseDuties } from '#contract/party-life/duties'
@@ -18,7 +18,7 @@ let secretary: Person
 let recorder: Person
 const branch = (): Node => testApp.node('甲村党支部')
 
-/** Runs work as the system at another moment. */
+/** Runs work as the system with the clock set to `moment`. */
 const at = <T>(moment: string, work: (ctx: Context) => Promise<T>) => transact(testApp.app.jobsPool, work, { now: new Date(moment) })
 
 interface Row {
@@ -58,10 +58,10 @@ beforeAll(async () => {
 afterAll(() => testApp.close())
 
 describe('a theme day', () => {
-  test('confirmed turns the duty of its month to met, within one reading of the events, and the duty names it', async () => {
+  test("once confirmed, meets its month's duty after one projection run and is listed in the duty", async () => {
     const month = dayOf(new Date()).slice(0, 7)
     expect(await dutyOf(branch(), 'MEET-THEME', month)).toMatchObject({ required: 1, done: 0 })
-    // Was: missed in every month before it came here, until it had made a record.
+    // Months before the branch started using the platform are not missed.
     expect((await dutyOf(branch(), 'MEET-THEME', addMonths(dayOf(new Date()), -3).slice(0, 7)))?.state).toBe('NOT_APPLICABLE')
     const { gatheringId } = await holdThemeDay(recorder, secretary, branch())
     await testApp.catchUp()
@@ -84,7 +84,7 @@ describe('a theme day', () => {
     expect((await told(branch())).at(-1)?.months).toContain(month)
   })
 
-  test('entered weeks later is met late, and nobody but its month is told of', async () => {
+  test('recorded weeks late meets the duty as a late entry, and the event names only that month', async () => {
     const begun = new Date(Date.now() - 45 * 86_400_000)
     const month = dayOf(begun).slice(0, 7)
     // Nothing was recorded in time before today.
@@ -97,7 +97,7 @@ describe('a theme day', () => {
     expect((await told(branch())).at(-1)).toEqual({ months: [month] })
   })
 
-  test('counts in the sums by month that the screens are made of', async () => {
+  test('is counted in the monthly dashboard totals', async () => {
     const [counted] = measures
     const rows = await testApp.inside((ctx) =>
       ctx.query(sql<{ met: number }>`
@@ -109,8 +109,7 @@ describe('a theme day', () => {
   })
 })
 
-// Was: the first record a branch ever made turned every month it had missed into time before its records.
-test('what a branch missed since it came here stays missed after its first record', async () => {
+test('duties missed since a branch joined the platform stay missed after its first record', async () => {
   const since = `${addMonths(dayOf(new Date()), -3).slice(0, 7)}-01`
   await hereSince(testApp, branch(), since)
   await testApp.inside((ctx) => recompute(ctx, [branch().id]))
@@ -118,8 +117,8 @@ test('what a branch missed since it came here stays missed after its first recor
   expect((await dutyOf(branch(), 'MEET-THEME', addMonths(since, -1).slice(0, 7)))?.state).toBe('NOT_APPLICABLE')
 })
 
-// Was: it had “missed” every month since one of its members first signed in, while nobody there could record anything.
-test('a branch has not come here before somebody has an office there', async () => {
+// A member account is not enough, because only officers can record gatherings.
+test('duties do not apply to a branch until it has an officer account', async () => {
   const node = testApp.node('丙村党支部')
   await testApp.signIn('MEMBER', node)
   const since = `${addMonths(dayOf(new Date()), -3).slice(0, 7)}-01`
@@ -128,8 +127,8 @@ test('a branch has not come here before somebody has an office there', async () 
   expect((await dutyOf(node, 'MEET-THEME', since.slice(0, 7)))?.state).toBe('NOT_APPLICABLE')
 })
 
-describe('what is there decides what is asked', () => {
-  test('eleven full members without a committee: no committee meetings are asked for, but a committee is', async () => {
+describe('which duties apply', () => {
+  test('a branch with eleven full members and no committee must elect one, but owes no committee meetings', async () => {
     const rows = await stored(branch())
     expect(rows.filter((row) => row.ruleId === 'MEET-COMMITTEE')).toMatchObject([{ period: '-', state: 'NOT_APPLICABLE' }])
     expect(rows.find((row) => row.ruleId === 'ORG-COMMITTEE-MIN')).toMatchObject({
@@ -139,7 +138,7 @@ describe('what is there decides what is asked', () => {
     })
   })
 
-  test('with a committee elected this month its meetings are asked for, and the standing duty is gone', async () => {
+  test('once a committee is elected, its meetings are required and the duty to elect one disappears', async () => {
     const node = testApp.node('乙村党支部')
     const ids = await testApp.addMembers(node, 7)
     const admin = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委')
@@ -180,7 +179,7 @@ describe('what is there decides what is asked', () => {
     )
   })
 
-  test('a group makes its branch owe group meetings, once the group has been there for half of the time', async () => {
+  test('group meetings are required once a group has existed for half of the period', async () => {
     const node = testApp.node('乙村党支部')
     const admin = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委')
     expect(await dutyOf(node, 'MEET-GROUP', '-')).toMatchObject({ state: 'NOT_APPLICABLE', required: 0 })
@@ -232,7 +231,7 @@ describe('what is there decides what is asked', () => {
 })
 
 describe('the stored duties', () => {
-  test('are what the pure function says', async () => {
+  test('equal the result of the pure function', async () => {
     const node = testApp.node('丙村党支部')
     await testApp.inside((ctx) => recompute(ctx, [node.id]))
     const circumstances: Circumstances = {
@@ -262,7 +261,7 @@ describe('the stored duties', () => {
     expect(pure.length).toBeGreaterThan(20)
   })
 
-  test('are the same rows after the projection is built again, and computing again tells nobody', async () => {
+  test('are unchanged by a projection rebuild, and an unchanged recomputation emits no event', async () => {
     const branches = ['甲村党支部', '乙村党支部', '丙村党支部'].map((name) => testApp.node(name).id)
     const everything = () =>
       testApp.inside((ctx) =>
@@ -282,12 +281,12 @@ describe('the stored duties', () => {
   })
 })
 
-describe('the calendar', () => {
+describe('the date change job', () => {
   const period = '2025-03'
   const node = () => testApp.node('丙村党支部')
   const states = async (ruleId: string) => (await dutyOf(node(), ruleId, period))?.state
 
-  test('makes a duty urgent and then missed, on the days the rules say and without any event', async () => {
+  test('marks a duty as due soon and then missed on the days set by the rules, without any event', async () => {
     await testApp.signIn('RECORDER', node())
     await hereSince(testApp, node(), '2025-01-01')
     await at('2025-03-10T12:00:00+08:00', (ctx) => recompute(ctx, [node().id]))
@@ -303,7 +302,7 @@ describe('the calendar', () => {
     }
   })
 
-  test('lets go of what is older than fourteen months', async () => {
+  test('deletes duties older than fourteen months', async () => {
     await at('2026-06-01T00:02:00+08:00', turnTheDay)
     expect(await states('MEET-THEME')).toBeUndefined()
     expect((await dutyOf(node(), 'MEET-THEME', '2025-04'))?.state).toBe('MISSED')
@@ -317,7 +316,7 @@ describe('reminders', () => {
         select title, because, once from platform.notification where account_id = ${person.accountId} and kind = 'duties.reminder' order by once`),
     )
 
-  test('come seven days and one day before the end, once each, by day, to secretary and recorder of the branch only', async () => {
+  test('go only to the secretary and recorder, in the daytime, once at seven days and once at one day before the deadline', async () => {
     const node = testApp.node('丙村党支部')
     const [own, writes, member] = await Promise.all([
       testApp.signIn('BRANCH_SECRETARY', node),
@@ -349,7 +348,7 @@ describe('reminders', () => {
     expect(await inbox(secretary)).toEqual([])
   })
 
-  test('of many branches are sent in portions, until nobody is left that day', async () => {
+  test('are sent in batches until every branch has been reminded', async () => {
     const branches = ['甲村党支部', '乙村党支部'].map((name) => testApp.node(name))
     const secretaries = await Promise.all(branches.map((node) => testApp.signIn('BRANCH_SECRETARY', node)))
     const reminded = async () => (await Promise.all(secretaries.map(inbox))).filter((items) => items.length > 0).length
@@ -374,7 +373,7 @@ describe('reminders', () => {
 })
 
 describe('reading', () => {
-  test('lists what lies below, page by page without a gap, and never what lies beside', async () => {
+  test('the list pages through descendants without gaps and excludes other organisations', async () => {
     await hereSince(testApp, branch(), '2025-01-01')
     await testApp.inside((ctx) => recompute(ctx, [branch().id]))
     await testApp.catchUp()
@@ -401,7 +400,7 @@ describe('reading', () => {
     expect(await admin.refusal(listDuties, { params, query: { cursor: 'elsewhere' } })).toMatchObject({ status: 400, code: 'INVALID' })
   })
 
-  test('a part of the year is what overlaps it', async () => {
+  test('a date range returns the periods that overlap it', async () => {
     const today = dayOf(new Date())
     const month = today.slice(0, 7)
     const from = `${month}-01`
@@ -413,13 +412,13 @@ describe('reading', () => {
     expect(periods).toEqual(new Set(['-', month, today.slice(0, 4), `${today.slice(0, 4)}-Q${Math.ceil(Number(today.slice(5, 7)) / 3)}`]))
   })
 
-  test('the summary counts and names nobody', async () => {
+  test('the summary returns counts without identifying any branch', async () => {
     const admin = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委')
     const { items } = await admin.call(summariseDuties, { params: { organisationId: testApp.node('甲镇党委').id } })
     const theme = items.find((item) => item.ruleId === 'MEET-THEME')
     expect(Object.values(theme?.counts ?? {}).reduce((sum, n) => sum + n, 0)).toBe(3)
     expect(JSON.stringify(items)).not.toContain(branch().id)
-    // Was: how many had held what a past quarter asks for was nowhere to be seen from above.
+    // A superior can also summarise a past quarter.
     const on = addMonths(dayOf(new Date()), -4)
     const past = await admin.call(summariseDuties, { params: { organisationId: testApp.node('甲镇党委').id }, query: { on } })
     expect(past.items.filter(({ ruleId }) => ruleId === 'MEET-GENERAL').map(({ period }) => period)).toEqual([
@@ -429,8 +428,8 @@ describe('reading', () => {
   })
 })
 
-describe('a move', () => {
-  test('takes the duties along: the new superior finds them, the old one no longer does', async () => {
+describe('moving a branch', () => {
+  test('shows its duties to the new superior and hides them from the old one', async () => {
     const admin = await testApp.signIn('ORG_DEPARTMENT', '省委')
     const other = await testApp.signIn('ORG_DEPARTMENT', '省委')
     const params = { organisationId: branch().id, changeId: randomUUID() }

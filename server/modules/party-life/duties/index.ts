@@ -1,4 +1,4 @@
-/** Duties: what the rules ask of an organisation in a period, computed from what is on record. */
+/** Duties: what the rules require of an organisation in each period, calculated from its records. */
 import type { Module } from '#platform'
 import { followRecords } from './projections.ts'
 import { jobs } from './jobs.ts'

@@ -1,4 +1,4 @@
-/** What the calendar does by itself: duties become urgent and are missed, and the branch is reminded in time. */
+/** Scheduled jobs that mark duties as due soon or missed, and remind branches before a deadline. */
 import { type Role, roleNames } from '#contract/roles'
 import { type PlannedGathering, plannedGatherings } from '#modules/party-life/meetings'
 import { findNode } from '#modules/directory/organisations'
@@ -7,13 +7,16 @@ import { activityOf, addDays, cheapestWay, citationOf, dayOf, nationalDefault, k
 import { atOnce, recompute } from './recompute.ts'
 
 export const jobs: Job[] = [
-  // Two minutes past every hour, in Asia/Shanghai the first time two minutes after midnight; a machine that slept through it catches up.
+  // Hourly. The run at 00:02 Asia/Shanghai handles the new day; later runs catch up if the server was down.
   { name: 'duties.turnTheDay', cron: '2 * * * *', work: turnTheDay },
-  // 09:10 and 14:10 in Asia/Shanghai; the second time for a machine that slept through the first.
+  // 09:10 and 14:10 Asia/Shanghai. The second run catches up if the server missed the first.
   { name: 'duties.remind', cron: '10 1,6 * * *', work: (ctx) => remind(ctx) },
 ]
 
-/** Computes again some of the organisations whose day has come. @returns `'again'` while there may be more */
+/**
+ * Recomputes one batch of organisations whose `look_again_on` date has arrived.
+ * @returns `'again'` if more may remain
+ */
 export async function turnTheDay(ctx: Context): Promise<void | 'again'> {
   const due = await ctx.query(sql<{ id: string }>`
     select organisation_id as id from duties.outlook where look_again_on <= ${dayOf(ctx.now)} order by look_again_on, path limit ${atOnce}`)
@@ -34,7 +37,7 @@ interface Ending {
   why: Notice['body']
 }
 
-/** Whom to remind, and how many days before the end, the longest first. Source: DUTY-REMIND. */
+/** Returns the roles to remind and the lead times in days, longest first. Source: DUTY-REMIND. */
 function reminding(): { daysBefore: number[]; roles: Role[] } {
   const { daysBefore, roles } = rule('DUTY-REMIND', nationalDefault).params
   const days = Array.isArray(daysBefore) ? daysBefore.filter((n): n is number => typeof n === 'number') : []
@@ -43,8 +46,9 @@ function reminding(): { daysBefore: number[]; roles: Role[] } {
 }
 
 /**
- * Reminds some branches of what ends soon, by day only, each of an item once at each distance.
- * @param most branches of one portion @returns `'again'` while there may be more today
+ * Reminds one batch of branches of duties that end soon. Sends only in the daytime, once per duty and lead time.
+ * @param batchSize maximum number of branches
+ * @returns `'again'` if more may remain today
  */
 export async function remind(ctx: Context, most = atOnce): Promise<void | 'again'> {
   if (!mayDisturb(ctx.now)) return
@@ -75,7 +79,7 @@ export async function remind(ctx: Context, most = atOnce): Promise<void | 'again
   if (branches.length === most) return 'again'
 }
 
-/** What these branches have planned in the periods that end. */
+/** Lists the gatherings that these branches have planned in the periods of the given duties. */
 async function plannedFor(ctx: Context, endings: readonly Ending[]): Promise<PlannedGathering[]> {
   const [first] = endings
   if (first === undefined) return []
@@ -85,7 +89,7 @@ async function plannedFor(ctx: Context, endings: readonly Ending[]): Promise<Pla
   return plannedGatherings(ctx, [...new Set(counties)], [...new Set(ids)], from, until)
 }
 
-/** Where the cheapest way is gone: the gathering itself, its plan with the kind added, or a new plan for the day. */
+/** Returns the link for a suggestion: the gathering, its edit form with the kind added, or a new plan for the suggested day. */
 function addressOf(organisationId: string, kind: string, way: Way<PlannedGathering>): string {
   if (way.how === 'PLAN') return `/meetings/plan?kind=${kind}&day=${way.day}`
   const { id } = way.gathering

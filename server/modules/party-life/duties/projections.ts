@@ -1,15 +1,18 @@
-/** Duties follow what happens: an event says whose duties to compute again, never what they are. */
+/** Keeps duties up to date. Events only select the organisations to recompute; the duties always come from the records. */
 import { followMove } from '#modules/directory/organisations'
 import { type Context, type Event, type Projection, Scope, sql } from '#platform'
 import { forget, recompute, recomputeAll } from './recompute.ts'
 
 const ids = (...values: unknown[]): string[] => values.filter((value): value is string => typeof value === 'string')
 
-/** Organisations an event is about: where it happened, and the other party of a transfer or a change of the tree. */
+/** Returns the organisations affected by an event: its own node, and the other party of a transfer or structural change. */
 const touchedBy = ({ nodeId, data }: Event): string[] =>
   ids(nodeId, data.from, data.into, data.newId, data.parentId, data.oldParentId, data.newParentId)
 
-/** On the day from which a rule reads differently, whoever it holds for is looked at again; there may be thousands, so not at once. */
+/**
+ * Schedules recomputation for the day a rule override takes effect. It is left to the job because thousands of organisations may be
+ * affected.
+ */
 const lookOn = (ctx: Context, { path, data }: Event) =>
   ctx.query(sql`
     update duties.outlook set look_again_on = ${String(data.since)}::date where ${new Scope(path).covers(sql`path`)} and look_again_on > ${String(data.since)}::date`)
@@ -38,7 +41,7 @@ export const followRecords: Projection = {
     await forget(ctx, events.flatMap(abandonedKey))
     if (events.some(({ type }) => type === goLiveDaySet)) await recomputeAll(ctx)
     else await recompute(ctx, [...new Set(events.flatMap(touchedBy))])
-    // Last, since computing says anew when to look again, and this process may not have read yet what was laid down.
+    // Must run last: recomputing overwrites `look_again_on`, and this process may not have loaded the new override yet.
     for (const event of events.filter(({ type }) => type === 'provisions.laidDown')) await lookOn(ctx, event)
   },
   async reset(ctx) {

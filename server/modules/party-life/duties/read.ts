@@ -1,4 +1,4 @@
-/** Reading duties inside a scope: lists, counts, and sums for the screens. */
+/** Scoped duty queries: lists, counts and dashboard totals. */
 import type { z } from 'zod'
 import { type Duty, dutyGroups, dutyStates, type listDuties, type summariseDuties } from '#contract/party-life/duties'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
@@ -24,8 +24,8 @@ function decode(cursor: string): Cursor {
 }
 
 /**
- * What a rule is called, what meets it and where it comes from; a rule that has left `rules.json` is called by its id.
- * @param version the wording a duty was judged by; without, the general one
+ * Returns a rule's name, the gathering kind that meets it, and its citation. A rule removed from `rules.json` is named by its id.
+ * @param version the rule version used for the duty; defaults to the general version
  */
 export const named = (ruleId: string, version = '') => {
   const found = wordingOf(ruleId, version) ?? findRule(ruleId)
@@ -35,13 +35,13 @@ export const named = (ruleId: string, version = '') => {
 const statesOf = (asked: NonNullable<QueryOf<typeof listDuties>['state']>): readonly string[] =>
   asked === 'DONE' || asked === 'OPEN' || asked === 'ASKED' ? dutyGroups[asked] : [asked]
 
-/** Duties of this node, or of it and everything below: one organisation after another, each with the latest period first. */
+/** Lists the duties of a node or its subtree, ordered by organisation and then by latest period first. */
 export async function list(ctx: Context, node: Node, query: QueryOf<typeof listDuties>): Promise<ReturnsOf<typeof listDuties>> {
   const after = query.cursor === undefined ? undefined : decode(query.cursor)
   const conditions: RawBuilder<boolean>[] = [
     query.reach === 'own' ? sql<boolean>`county = ${node.county} and organisation_id = ${node.id}` : new Scope(node.path).covers(sql`path`),
     ...(query.state === undefined ? [] : [sql<boolean>`state = any(${statesOf(query.state)}::text[])`]),
-    // Said once more in the words of the partial index.
+    // Repeats the predicate of the partial index so that PostgreSQL can use it.
     ...(query.state === 'DUE_SOON' || query.state === 'MISSED' ? [sql<boolean>`state in ('DUE_SOON', 'MISSED')`] : []),
     ...(query.ruleId === undefined ? [] : [sql<boolean>`rule_id = ${query.ruleId}`]),
     ...(query.endsIn === undefined
@@ -84,7 +84,7 @@ export interface YearBelow {
   missed: number
 }
 
-/** What a year asked of each organisation here and below, rule by rule, in the order of their paths. */
+/** Sums a year's duties per organisation and rule in this subtree, ordered by path. */
 export const sumYear = (ctx: Context, node: Node, year: number): Promise<YearBelow[]> =>
   ctx.query(sql<YearBelow>`
     select organisation_id, path, rule_id, sum(required)::int as required, sum(done)::int as done,
@@ -92,7 +92,7 @@ export const sumYear = (ctx: Context, node: Node, year: number): Promise<YearBel
     from duties.duty where ${new Scope(node.path).covers(sql`path`)} and period <> '-' and period_end between ${`${year}-01-01`} and ${`${year}-12-31`}
     group by 1, 2, 3 order by path, rule_id`)
 
-/** How many duties of the periods that hold a day are in which state, at this node and below. No names, no order of merit. */
+/** Counts the subtree's duties by state, for the periods that contain a day. Returns no organisation names or rankings. */
 export async function summarise(ctx: Context, node: Node, on: string | undefined): Promise<ReturnsOf<typeof summariseDuties>> {
   const day = on ?? dayOf(ctx.now)
   const rows = await ctx.query(sql<{ ruleId: string; period: string; state: (typeof dutyStates)[number]; count: number }>`
@@ -112,7 +112,10 @@ export async function summarise(ctx: Context, node: Node, on: string | undefined
   }
 }
 
-/** A duty belongs to the month in which its period ends; standing ones belong to none. What does not apply or is excepted is not counted. */
+/**
+ * Dashboard measures. A duty counts in the month in which its period ends. Duties that have no period, do not apply or are exempt are not
+ * counted.
+ */
 export const measures: readonly Counted[] = [
   {
     span: 'month',
@@ -125,7 +128,7 @@ export const measures: readonly Counted[] = [
       group by 1, 2, 3, 4`,
   },
   {
-    // As `dayMet` says.
+    // Must match `dayMet`.
     span: 'day',
     rows: (among, since) => sql`
       select d.county, d.organisation_id, to_char(greatest(d.met_on, date_trunc('month', d.period_end)::date), 'YYYY-MM-DD') as period, 'day.dutiesMet' as measure, 1 as value

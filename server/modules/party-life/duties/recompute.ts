@@ -1,19 +1,19 @@
 /**
- * Keeps `duties.duty` equal to what the pure function says of the records. Computing is cheap and always whole for an organisation;
- * only what differs is written, so that computing again what has not changed writes nothing and tells nobody.
+ * Keeps `duties.duty` equal to the result of `dutiesOf`. The calculation is cheap, so it always covers all duties of an organisation. Only
+ * differences are written: if nothing changed, there is no write and no event.
  */
 import { factsAfter, factsOf, type OrganisationFacts } from '#modules/directory/organisations'
 import { type Context, put, relation, sql } from '#platform'
 import { dayOf, dutiesOf, kindsWithDuties, lookAgainOn, type OwedDuty } from '#rules'
 import { lookAt } from './circumstances.ts'
 
-/** Organisations computed together. */
+/** Number of organisations per batch. */
 export const atOnce = 250
 
-/** Held while duties are computed, so that what was read first is not written last. */
+/** Advisory lock key. Serialises recomputations so that an older result cannot overwrite a newer one. */
 const oneAtATime = 7_306_001
 
-/** Computes the duties of these organisations again; those that have none are left out. */
+/** Recomputes the duties of these organisations. Skips organisation kinds that have no duties. */
 export async function recompute(ctx: Context, organisationIds: readonly string[]): Promise<void> {
   if (organisationIds.length === 0) return
   await ctx.query(sql`select pg_advisory_xact_lock(${oneAtATime})`)
@@ -22,7 +22,7 @@ export async function recompute(ctx: Context, organisationIds: readonly string[]
   }
 }
 
-/** Computes the duties of all organisations again. */
+/** Recomputes the duties of all organisations. */
 export async function recomputeAll(ctx: Context): Promise<void> {
   await ctx.query(sql`select pg_advisory_xact_lock(${oneAtATime})`)
   for (let path = ''; ;) {
@@ -34,7 +34,7 @@ export async function recomputeAll(ctx: Context): Promise<void> {
   }
 }
 
-/** Deletes the duties stored under these keys, and tells the counters. */
+/** Deletes the duties stored under these keys, and emits events so that the dashboard totals are updated. */
 export async function forget(ctx: Context, keys: readonly { county: string; id: string }[]): Promise<void> {
   if (keys.length === 0) return
   await ctx.query(sql`select pg_advisory_xact_lock(${oneAtATime})`)
@@ -52,7 +52,7 @@ type Row = Omit<OwedDuty, 'sentence'> & { county: string; organisationId: string
 
 const keyOf = ({ organisationId, ruleId, period }: Pick<Row, 'organisationId' | 'ruleId' | 'period'>) =>
   `${organisationId} ${ruleId} ${period}`
-/** All of a row in a fixed order; jsonb does not keep the order of its keys. */
+/** Serialises a row in a fixed order for comparison, because jsonb does not preserve key order. */
 const contentOf = (row: Row) =>
   JSON.stringify([
     row.path,
@@ -68,13 +68,15 @@ const contentOf = (row: Row) =>
     row.ruleVersion,
   ])
 
-/** The day on which it is counted as met in the month in which it ends; what was done before that month is met from its first day. */
+/**
+ * Returns the day on which a duty counts as met, within the last month of its period. A duty met earlier counts on the first of that month.
+ */
 const dayMet = ({ metOn, periodEnd }: Pick<Row, 'metOn' | 'periodEnd'>): string[] => {
   const first = `${periodEnd.slice(0, 7)}-01`
   return metOn === null ? [] : [metOn > first ? metOn : first]
 }
 
-/** Brings the stored duties of these organisations to what they are today, and tells of each that changed. */
+/** Updates the stored duties to today's state and emits an event for each organisation that changed. */
 async function settle(ctx: Context, organisations: readonly OrganisationFacts[]): Promise<void> {
   if (organisations.length === 0) return
   const today = dayOf(ctx.now)
@@ -99,7 +101,7 @@ async function settle(ctx: Context, organisations: readonly OrganisationFacts[])
     ctx.query(sql`
       delete from duties.duty d using ${relation('duties.duty', gone)} g
       where (d.county, d.organisation_id, d.rule_id, d.period) = (g.county, g.organisation_id, g.rule_id, g.period)`),
-    // When the calendar may change each of these.
+    // Store the next date on which each organisation's duties may change without an event.
     ctx.query(sql`${put('duties.outlook', ['county', 'organisationId'], looks)}
       where (duties.outlook.path, duties.outlook.look_again_on) is distinct from (excluded.path, excluded.look_again_on)`),
   ])

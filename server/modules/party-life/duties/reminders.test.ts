@@ -1,8 +1,7 @@
 /**
- * Given a branch whose month ends, then its secretary is told in time with the cheapest way, by the ways they chose and by no other, members
- * only of what concerns them, whoever has no phone stands on a list to ring, and the superior sees whom to help once the period is over.
+ * Tests duty reminders, their delivery channels, the secretary's call list and the superior's list of branches that need help.
  *
- * Seen to fail: with a device told after it was signed out, and with duties that are still open on the to-help list.
+ * These tests fail if a signed-out device is notified, or if duties that are not yet due appear on the help list.
  */
 import { createDecipheriv, createECDH, hkdfSync, randomBytes, randomUUID } from 'node:crypto'
 import { createServer, type Server } from 'node:http'
@@ -30,7 +29,7 @@ const nine = (day: string) => new Date(`${day}T09:10:00+08:00`)
 const inbox = async (person: Person) => (await person.call(listNotifications, { query: { limit: 200 } })).items
 
 const today = dayOf(new Date())
-/** The end of the month after this one, so that what is planned for it lies ahead. */
+/** Last day of next month, so that gatherings planned for it are in the future. */
 const end = addDays(`${addMonths(today, 2).slice(0, 7)}-01`, -1)
 
 beforeAll(async () => {
@@ -60,7 +59,7 @@ const reminded = async (day: string, kind = '主题党日') => {
   return (await inbox(secretary)).filter(({ kind: of, title }) => of === 'duties.reminder' && title.zh.includes(kind))
 }
 
-test('the secretary is told seven days and one day before the end, each time with the cheapest way in one sentence', async () => {
+test('the secretary is reminded seven days and one day before the deadline, with the easiest way to meet the duty', async () => {
   const member = await testApp.signIn('MEMBER', branch())
   expect(await reminded(addDays(end, -8))).toEqual([])
   const [first, ...others] = await reminded(addDays(end, -7))
@@ -75,7 +74,7 @@ test('the secretary is told seven days and one day before the end, each time wit
   expect(second?.body.zh).toMatch(/^最省事：和\d+月\d+日“边疆治理党课”合开，加上这一项就行。/)
   expect(second?.href).toBe(`/meetings/${branch().id}/${lecture.gatheringId}/edit?kind=THEME_DAY`)
   expect(await reminded(addDays(end, -1))).toHaveLength(2)
-  // Nobody is told without being told why; a member hears nothing of what the branch owes.
+  // Every notification must give a reason. Ordinary members get no duty reminders.
   const said = { zh: '有事', en: 'Something' }
   const silent = {
     accountId: member.accountId,
@@ -90,7 +89,7 @@ test('the secretary is told seven days and one day before the end, each time wit
   expect(await inbox(member)).toEqual([])
 })
 
-/** A push service: keeps what it is posted, and answers as told. */
+/** Starts a mock push service that records requests and responds with a configurable status. */
 async function openPushService() {
   const posted: { path: string; authorization: string; body: Buffer }[] = []
   let status = 201
@@ -112,7 +111,7 @@ async function openPushService() {
   }
 }
 
-/** A browser that subscribed: its keys open what was pushed (RFC 8188, 8291). */
+/** Creates a mock browser subscription that can decrypt push messages (RFC 8188, 8291). */
 function newBrowser(name: string) {
   const pair = createECDH('prime256v1')
   const publicKey = pair.generateKeys()
@@ -139,7 +138,7 @@ function newBrowser(name: string) {
   }
 }
 
-test('the digest leaves by the ways that were chosen, says only that there is something, and stops where one signed out', async () => {
+test('the digest uses only the chosen channels, reveals no content, and is not sent to signed-out devices', async () => {
   const service = await openPushService()
   const { secrets } = testApp.app.services
   const channels = new Channels(
@@ -168,7 +167,7 @@ test('the digest leaves by the ways that were chosen, says only that there is so
     const { push, pushKey } = await secretary.call(getChannels)
     expect([push, Buffer.from(pushKey, 'base64url').length]).toEqual([true, 65])
 
-    // The reminders of the first test are waiting: one push for all of them, and none by night.
+    // The reminders from the first test are pending. They produce one push in total, and none at night.
     await digestAt(new Date(`${today}T22:00:00+08:00`))
     expect(service.posted).toEqual([])
     await digest(today)
@@ -183,7 +182,7 @@ test('the digest leaves by the ways that were chosen, says only that there is so
     })
     expect(testApp.messages).toEqual([])
 
-    // Text messages are for who asked for them, and say how many, not what.
+    // SMS is opt-in and gives only the number of notifications.
     await secretary.call(putSms, { body: { on: true } })
     await tell('请在月底前召开支部党员大会')
     await digest(addDays(today, 1))
@@ -192,7 +191,7 @@ test('the digest leaves by the ways that were chosen, says only that there is so
     expect(service.posted).toHaveLength(2)
     await secretary.call(putSms, { body: { on: false } })
 
-    // A service that is down: tried again the next time. One that knows the browser no more: forgotten.
+    // After a 503 the push is retried on the next run. After a 410 the subscription is deleted.
     service.answerWith(503)
     await tell('还没有到')
     await digest(addDays(today, 2))
@@ -202,7 +201,7 @@ test('the digest leaves by the ways that were chosen, says only that there is so
     expect((await secretary.call(getChannels)).push).toBe(false)
     service.answerWith(201)
 
-    // The same browser in other hands tells only them; and nobody once its session is gone.
+    // A subscription belongs to the browser's latest user and ends with that user's session.
     await secretary.call(putPush, { body: browser.subscription })
     await recorder.call(putPush, { body: browser.subscription })
     expect((await secretary.call(getChannels)).push).toBe(false)
@@ -221,7 +220,7 @@ test('the digest leaves by the ways that were chosen, says only that there is so
   }
 })
 
-test('who is silenced is not told, and who has no phone stands on the list to ring until they have said whether they come', async () => {
+test('a member who muted notices gets none, and unreachable members stay on the call list until they reply', async () => {
   const ids = await testApp.addMembers(branch(), 3)
   const [withPhone = '', withoutPhone = '', away = ''] = ids
   const quiet = await testApp.signIn('MEMBER', branch(), { memberId: withPhone })
@@ -237,11 +236,11 @@ test('who is silenced is not told, and who has no phone stands on the list to ri
   const back = await testApp.signIn('MEMBER', branch(), { memberId: away })
   await back.call(askLeave, { params: { ...params, memberId: away }, body: { reason: 'BORDER_PATROL', note: '' } })
   expect(await ring()).toEqual([['冬季巡边', [withoutPhone]]])
-  // Was: called off, and whoever had been rung walked to a locked room.
+  // Members without a phone must also learn of a cancellation.
   await recorder.call(cancelGathering, { params, body: { reason: '大雪封山' } })
   const { items } = await secretary.call(listToRing, { params: { organisationId: branch().id } })
   expect(items).toMatchObject([{ title: '冬季巡边', calledOff: true, people: [{ memberId: withoutPhone }] }])
-  // Was: whoever has no phone never heard that a vote was going on, and too few voted for ever.
+  // Members without a phone must also learn of a peer rating, or too few may vote.
   const year = dayOf(new Date()).slice(0, 4)
   const review = { organisationId: branch().id, year }
   const { version } = await secretary.call(putReview, { params: review, body: {} })
@@ -256,7 +255,7 @@ test('who is silenced is not told, and who has no phone stands on the list to ri
   ).toBe(404)
 })
 
-test('the superior sees whom to help, with what is missed and what this month still lacks: branch by branch in area order, with what help would do and no number', async () => {
+test('the help list shows missed and due duties per branch in area order, with advice and without counts', async () => {
   const office = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委')
   const asked = async (query = {}) => office.call(listToHelp, { params: { organisationId: testApp.node('甲镇党委').id }, query })
   const branches = ['甲村党支部', '乙村党支部'].toSorted((a, b) => (testApp.node(a).path < testApp.node(b).path ? -1 : 1))
@@ -274,13 +273,13 @@ test('the superior sees whom to help, with what is missed and what this month st
       ?.items.find((item) => item.ruleId === 'MEET-THEME' && item.period === last)
   const { items } = await asked()
   expect(items.map(({ organisationName }) => organisationName)).toEqual(branches)
-  // Was: nothing of this month, so nobody was rung before it was too late.
+  // Duties due this month are included, so that the superior can call before the deadline.
   const running = items.flatMap((of) => of.items).filter(({ periodEnd }) => periodEnd >= today)
   expect(running.filter(({ periodEnd }) => !periodEnd.startsWith(today.slice(0, 7)))).toEqual([])
   expect(JSON.stringify(items)).not.toMatch(/"(count|done|required|rank|score)/)
   expect((await themeDay('甲村党支部'))?.help.zh).toContain('没有查到安排')
 
-  // What was held with too few, or held and not confirmed, wants another kind of help.
+  // A gathering without a quorum and an unconfirmed gathering each get their own advice.
   await holdThemeDay(recorder, secretary, branch(), 3, `${last}-15T15:00:00+08:00`)
   await testApp.catchUp()
   expect((await themeDay('甲村党支部'))?.help.zh).toContain('人数不足')
@@ -289,7 +288,7 @@ test('the superior sees whom to help, with what is missed and what this month st
   await beginThemeDay(chair, testApp.node('乙村党支部'), `${last}-15T15:00:00+08:00`)
   expect((await themeDay('乙村党支部'))?.help.zh).toContain('只差记录没有确认')
 
-  // Page by page nothing is left out, and who looks after one branch has nobody below to help.
+  // Paging omits nothing. A branch secretary has no subordinate branches, so their list is empty.
   const first = await asked({ limit: 1 })
   expect([...first.items, ...(await asked({ limit: 1, cursor: first.next })).items].map((of) => of.organisationName)).toEqual(branches)
   expect((await secretary.call(listToHelp, { params: { organisationId: branch().id } })).items).toEqual([])

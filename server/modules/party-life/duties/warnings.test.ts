@@ -1,8 +1,6 @@
 /**
- * Given branches in which something was not done, then whoever looks after them from above rings one level down: a province the prefecture, a prefecture
- * the county, a county the township, and only the township the branch.
- *
- * Seen to fail: with a province that was asked to ring the secretary of a village branch.
+ * Tests which secretary a superior is asked to call about missed duties. Each level calls one level down: province, prefecture, county,
+ * township, branch. The province must never be asked to call a village branch directly while a level between has a secretary.
  */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { listToHelp } from '#contract/party-life/duties'
@@ -35,7 +33,7 @@ const tree = [
   branch('丙村党支部', '丙镇党委', '530602'),
 ]
 const branches = tree.filter(({ kind }) => kind === 'BRANCH').map(({ name }) => name)
-/** Nobody is on record at 丙市委. */
+/** Organisations that have a secretary. 丙市委 has none. */
 const led = tree.map(({ name }) => name).filter((name) => name !== '省委' && name !== '丙市委')
 
 let testApp: TestApp
@@ -50,7 +48,7 @@ beforeAll(async () => {
   await testApp.inside(async (ctx) => {
     for (const name of led) {
       const { id: organisationId, path } = testApp.node(name)
-      // A member of the first branch there; each level takes another.
+      // Each level gets a different member of its first branch as secretary.
       const [first = ''] = branches.filter((each) => testApp.node(each).path.startsWith(path))
       const memberId = ids.get(first)?.[6 - path.split('/').length] ?? ''
       await ctx.query(sql`insert into organisations.term (organisation_id, seq, start_on, nominal_end_on, extended_to, seats)
@@ -71,7 +69,7 @@ test.each([
   ['甲州委', { 甲县委: true }],
   ['甲县委', { 甲镇党委: true }],
   ['甲镇党委', { 甲村党支部: false, 乙村党支部: false }],
-])('%s rings one level down, each secretary once, and where nobody is on record the next below', async (name, expected) => {
+])('%s is asked to call each secretary one level down once, skipping levels that have no secretary', async (name, expected) => {
   const organisationId = testApp.node(name).id
   const office = await testApp.signIn('ORG_DEPARTMENT', name)
   const { items } = await office.call(listToHelp, { params: { organisationId }, query: { order: 'waiting' } })
@@ -80,10 +78,10 @@ test.each([
   )
   for (const { secretary } of items) {
     const params = { organisationId: secretary?.organisationId ?? '', memberId: secretary?.memberId ?? '' }
-    // Was there a number, it could be rung.
+    // The superior is allowed to reveal the phone number.
     await office.call(revealPhone, { params, purpose: '请帮一把' })
   }
-  // The whole list names every branch, and the same people to ring.
+  // The list in area order shows every branch and the same secretaries.
   const all = (await office.call(listToHelp, { params: { organisationId } })).items
   expect(all.map(({ organisationName }) => organisationName).toSorted()).toEqual(
     branches.filter((each) => testApp.node(each).path.startsWith(testApp.node(name).path)).toSorted(),

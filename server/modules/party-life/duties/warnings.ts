@@ -1,7 +1,7 @@
 /**
- * The to-help list of a superior: what is still missing after its period and the time to record it have passed, and what has to be done by the end of
- * this month, branch by branch in the order of areas, or what has waited longest first, each with what help would do and whom to ring: the secretary one level
- * below the superior, who rings on from there. No counts and no order of merit: there is nothing here to compare branches by.
+ * A superior's list of branches that need help. It covers missed duties and duties due by the end of this month, ordered by area or by
+ * longest wait. Each entry has advice and the secretary to call: the one a level below the superior, who passes the call on. It has no
+ * counts or rankings, so that it cannot be used to compare branches.
  */
 import type { listToHelp as contract } from '#contract/party-life/duties'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
@@ -19,19 +19,19 @@ interface Missed {
   period: string
   periodStart: string
   periodEnd: string
-  /** More is missing below the same secretary. */
+  /** True if other branches under the same secretary also have unmet duties. */
   others: boolean
 }
 
 type Order = QueryOf<typeof contract>['order']
 
-/** Who leads these organisations, by their ids. */
+/** Returns the secretary of each organisation, keyed by organisation id. */
 async function secretariesOf(ctx: Context, ids: readonly string[]): Promise<Map<string, SeatHeld>> {
   const seats = await seatsOf(ctx, ids)
   return new Map(seats.flatMap((seat) => (seat.role === '书记' ? [[seat.organisationId, seat]] : [])))
 }
 
-/** Paths directly below this node with a secretary to ring. */
+/** Lists the paths of the direct children that have a secretary. */
 async function ledBelow(ctx: Context, node: Node): Promise<string[]> {
   const below = await ctx.query(sql<{ id: string; path: string }>`select id, path from (${directlyBelow([node.id])}) o`)
   const secretaries = await secretariesOf(
@@ -41,7 +41,7 @@ async function ledBelow(ctx: Context, node: Node): Promise<string[]> {
   return below.flatMap(({ id, path }) => (secretaries.has(id) ? [path] : []))
 }
 
-/** Duties of so many organisations below this node that were missed within DUTY-HELP, or end this month and are not met. */
+/** Lists duties that were missed within the DUTY-HELP window or are due soon this month, for at most `organisations` descendants. */
 async function listMissed(ctx: Context, node: Node, order: Order, after: string, organisations: number): Promise<Missed[]> {
   const today = dayOf(ctx.now)
   const since = addMonths(today, -count('DUTY-HELP', 'monthsBack', { on: today, at: node.county }))
@@ -49,7 +49,7 @@ async function listMissed(ctx: Context, node: Node, order: Order, after: string,
   const missed = sql`${new Scope(node.path).covers(sql`path`)} and state in ('DUE_SOON', 'MISSED') and period_end between ${since} and ${monthEnd}
     and organisation_id <> ${node.id} and path > ${after}`
   const lacking = sql`select path, min(period_end) as since from duties.duty where ${missed} group by path`
-  // Whoever is to be rung about several is named once, with what has waited longest.
+  // When ordered by waiting time, each secretary appears once, with the branch that has waited longest.
   const shown =
     order === 'area'
       ? sql`select path, '' as since, false as others from (${lacking}) l order by path limit ${organisations}`
@@ -62,6 +62,7 @@ async function listMissed(ctx: Context, node: Node, order: Order, after: string,
     where ${missed} order by since, path, organisation_id, period_end, rule_id`)
 }
 
+/** Returns one page of the branches below this node that need help. */
 export async function listToHelp(ctx: Context, node: Node, query: QueryOf<typeof contract>): Promise<ReturnsOf<typeof contract>> {
   const after = query.cursor === undefined ? '' : Buffer.from(query.cursor, 'base64url').toString()
   if (!/^([0-9a-z]+\/)*$/.test(after)) throw invalidCursor()

@@ -1,13 +1,13 @@
-/** The duties of a whole year, also of one that is no longer kept: computed from the records, by the same function. */
+/** Calculates a full year's duties from the records, so it also works for years that are no longer stored. */
 import type { OrganisationFacts } from '#modules/directory/organisations'
 import type { Context } from '#platform'
 import { addMonths, count, dayOf, dutiesOf, nationalDefault, type OwedDuty } from '#rules'
 import { lookAt } from './circumstances.ts'
 import { atOnce } from './recompute.ts'
 
-/** What these organisations owed in periods of this year; standing duties have no period and are left out. */
+/** Calculates these organisations' duties for a year. Omits duties that have no period. */
 export async function dutiesOfYear(ctx: Context, organisations: readonly OrganisationFacts[], year: number) {
-  // The last month from which January can still be seen.
+  // Calculate as of the last month whose look-back window still includes January.
   const [latest, today] = [addMonths(`${year}-01-01`, count('DUTY-PERIODS', 'monthsBack', nationalDefault)), dayOf(ctx.now)]
   const day = today < latest ? today : latest
   const found: (OwedDuty & { organisationId: string })[] = []

@@ -1,4 +1,4 @@
-/** 报到 at a host, by the code of the pass or its number; whoever chooses the host themselves takes the step (steps.ts). */
+/** A host records a member's arrival (报到) from the QR code or number of the pass. Members who report in themselves use steps.ts. */
 import { verify, type Verdict } from '#pass'
 import { rateLimit, domainError, type Context, type DomainError, hashOf, type Node, type Services, sql, validationError } from '#platform'
 import { dayOf } from '#rules'
@@ -8,13 +8,13 @@ import type { Stored } from './rows.ts'
 import { announce, checkDay, isTaken, moveOf, recordStep } from './steps.ts'
 import { trustNow } from './trust.ts'
 
-/** What is known of a copy or a number across the scopes of home and host. */
+/** Result of looking up a pass copy or number. The lookup crosses the scopes of home and host. */
 export interface Shown {
   county: string
   registrationId: string
   memberId: string
   name: string
-  /** Null of a letter. */
+  /** Null for a letter of membership. */
   passId: string | null
   passState: string
   validUntil: string
@@ -25,14 +25,15 @@ export interface Shown {
 export const shownBy = (ctx: Context, copyId: string): Promise<Shown | undefined> =>
   ctx.find(sql<Shown>`select * from floating.of_copy(${copyId})`)
 
-/** Of a pass, or with a Z of a letter. */
+/** A pass number, or a letter number if it starts with Z. */
 const numberShape = /^(Z?)(\d{6})-?(\d{4})-?(\d{4})$/i
 
 const refusedAs = ({ sentence, next }: Verdict) =>
   validationError('PASS_REFUSED', 'body.presented', `${sentence.zh}${next.zh}`, `${sentence.en} ${next.en}`)
 
 /**
- * Whose pass or letter has this number, and what it was worth on that day; undefined when it is nobody's, or no number.
+ * Looks up a pass or letter by number. A pass that ran out before `on` is reported as expired. Returns undefined for an unknown or
+ * malformed number.
  * @throws DomainError TOO_MANY_ATTEMPTS
  */
 export async function shownByNumber(
@@ -49,7 +50,10 @@ export async function shownByNumber(
   return found?.passState === 'ACTIVE' && found.validUntil < on ? { ...found, passState: 'EXPIRED' } : found
 }
 
-/** @throws DomainError PASS_REFUSED, NOT_FOUND, TOO_MANY_ATTEMPTS */
+/**
+ * Looks up a presented number or QR code.
+ * @throws DomainError PASS_REFUSED, NOT_FOUND, TOO_MANY_ATTEMPTS
+ */
 async function find(ctx: Context, services: Services, presented: string): Promise<Shown> {
   if (numberShape.test(presented)) {
     const found = await shownByNumber(ctx, services, presented, dayOf(ctx.now))
@@ -57,16 +61,16 @@ async function find(ctx: Context, services: Services, presented: string): Promis
     throw validationError('PASS_REFUSED', 'body.presented', '没有这个证号，请核对后再输。', 'There is no pass of this number; check it.')
   }
   const verdict = await verify(presented, await trustNow(ctx, services), ctx.now)
-  // Somebody at a counter is looked in the eye: a copy without the phone's proof is enough to report in.
+  // The clerk sees the member in person, so a copy without a current holder proof is enough to report in.
   const good = verdict.accepted || verdict.outcome === 'COPY' || verdict.outcome === 'PROOF_OLD'
   const shown = verdict.pass === null ? undefined : await shownBy(ctx, verdict.pass.copyId)
-  // Revoked because it ended has words of its own, in which somebody learns what became of it.
+  // If the copy was revoked because the pass ended, give the specific reason.
   if (shown !== undefined && verdict.outcome === 'REVOKED' && shown.passState !== 'ACTIVE') throw ended(shown)
   if (!good || shown === undefined) throw refusedAs(verdict)
   return shown
 }
 
-/** A pass that is none any more, and what to do: each reason has its own words. */
+/** Builds the error for an inactive pass, with the reason and what to do next. */
 export function ended({ passState, state }: Shown): DomainError {
   const says = (zh: string, en: string) => validationError('PASS_REFUSED', 'body.presented', zh, en)
   if (state === 'RETURNED')
@@ -85,7 +89,10 @@ export function ended({ passState, state }: Shown): DomainError {
   return says('这张证已经作废或换发，请出示新证。', 'This pass has ended or was renewed; show the new one.')
 }
 
-/** By the host. @throws DomainError PASS_REFUSED, WRONG_STATE, ID_TAKEN */
+/**
+ * Records a member's arrival at the host.
+ * @throws DomainError PASS_REFUSED, WRONG_STATE, ID_TAKEN
+ */
 export async function takeInAt(
   ctx: Context,
   services: Services,

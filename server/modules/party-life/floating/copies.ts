@@ -1,4 +1,4 @@
-/** Signed copies of a pass: one bound to a phone, any number on paper, each with its own place in the county's status list. */
+/** Signed copies of a pass: one bound to a phone and any number on paper. Each has its own index in the county's status list. */
 import { randomInt } from 'node:crypto'
 import type { z } from 'zod'
 import type * as contract from '#contract/party-life/passes'
@@ -21,7 +21,10 @@ export interface HeldPass {
   homeId: string
 }
 
-/** A copy that was made before, or undefined. @throws DomainError ID_TAKEN when the id is another's */
+/**
+ * Finds an existing copy, for idempotent retries.
+ * @throws DomainError ID_TAKEN if the id belongs to another pass or key
+ */
 export async function findCopy(
   ctx: Context,
   { county, passId, validUntil }: HeldPass,
@@ -35,10 +38,10 @@ export async function findCopy(
   return { ...copy, validUntil }
 }
 
-/** How many places are tried before a new list is begun. */
+/** Number of random indexes to try before starting a new status list. */
 const tries = 12
 
-/** A free place by chance; a list that is nearly full makes way for the next. */
+/** Picks a random free index in the status list. Starts a new list when the current one is nearly full. */
 async function freePlace(ctx: Context, county: string): Promise<{ list: number; place: number }> {
   await advisoryLock(ctx, `floating.copy ${county}`)
   const { list } = await ctx.get(sql<{ list: number }>`
@@ -50,7 +53,12 @@ async function freePlace(ctx: Context, county: string): Promise<{ list: number; 
   return free === undefined ? { list: list + 1, place: randomInt(listPlaces) } : { list, place: free }
 }
 
-/** Signs a copy. @param holder the public key in the phone, null on paper @param origin where the platform is reached @throws DomainError ID_TAKEN, ISSUER_KEY_NEEDED */
+/**
+ * Signs and stores a new copy.
+ * @param holder the phone's public key, or null for a paper copy
+ * @param origin the platform's public origin
+ * @throws DomainError ID_TAKEN, ISSUER_KEY_NEEDED
+ */
 export async function makeCopy(
   ctx: Context,
   secrets: Secrets,
@@ -68,7 +76,7 @@ export async function makeCopy(
   const content = {
     copyId,
     issuedAt: ctx.now,
-    // Good until the end of its last day in Asia/Shanghai.
+    // Valid until the end of its last day in Asia/Shanghai.
     expiresAt: new Date(`${addDays(validUntil, 1)}T00:00:00+08:00`),
     name,
     branch: home.name,
@@ -76,7 +84,7 @@ export async function makeCopy(
     holder,
   }
   const text = passText(await signPass(content, signer))
-  // Other software looks keys and statuses up where this platform is reached.
+  // The JWT form (`twin`) is for third-party verifiers, which fetch keys and statuses from the platform's public origin.
   const elsewhere = { issuerUrl: origin, status: { uri: `${origin}/pass/statuses/${county}/${list}`, index: place } }
   const twin = await signTwin({ ...content, ...elsewhere }, signer)
   const kind = holder === null ? 'PAPER' : 'PHONE'
@@ -86,7 +94,10 @@ export async function makeCopy(
   return { id: copyId, passId, kind, text, twin, validUntil }
 }
 
-/** The copies of a pass are refused from the next list on. @param only those on phones */
+/**
+ * Revokes the copies of a pass, effective with the next status list.
+ * @param only set to revoke only phone copies
+ */
 export async function endCopies(ctx: Context, county: string, passId: string, only?: 'PHONE'): Promise<void> {
   await ctx.query(sql`
     update floating.copy set status = 1 where county = ${county} and pass_id = ${passId} and status <> 1
@@ -94,7 +105,7 @@ export async function endCopies(ctx: Context, county: string, passId: string, on
   ctx.after(trustChanged)
 }
 
-/** The copies of a pass rest, or are good again. */
+/** Suspends or resumes the copies of a pass. */
 export async function restCopies(ctx: Context, county: string, passId: string, rest: boolean): Promise<void> {
   await ctx.query(sql`
     update floating.copy set status = ${rest ? 2 : 0} where county = ${county} and pass_id = ${passId} and status = ${rest ? 0 : 2}`)

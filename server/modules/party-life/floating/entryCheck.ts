@@ -1,6 +1,6 @@
 /**
- * The door of a gathering: what was shown there, what it was worth, and what the host decided. Nobody is turned away by a machine: whoever
- * is admitted takes part, whatever the pass said, and both stay on record for a while.
+ * Entry checks at a gathering. Each stores the verification result and the host's decision for a limited time. The software never turns a
+ * visitor away: a visitor whom the host admits takes part, whatever the result.
  */
 import type { z } from 'zod'
 import type * as contract from '#contract/party-life/passes'
@@ -33,8 +33,8 @@ const columns = sql`d.id, d.device_at as at, d.received_at, d.outcome, d.sentenc
   d.by_name, d.elsewhere`
 
 /**
- * Checks what was shown at that time, with what is known now. The same check twice is one.
- * @throws DomainError NOT_FOUND, WRONG_STATE before the gathering has begun, ID_TAKEN, NAME_NEEDED
+ * Verifies a pass as of the time it was presented, using current trust data, and records the check. Idempotent.
+ * @throws DomainError NOT_FOUND, WRONG_STATE if the gathering has not started, ID_TAKEN, NAME_NEEDED
  */
 export async function putCheck(
   ctx: Context,
@@ -67,7 +67,7 @@ export async function putCheck(
     select floating.shown_elsewhere(${verdict.pass?.copyId ?? null}, ${shown?.memberId ?? null}, ${deviceAt}, ${gatheringId}, make_interval(mins => ${count('FLOW-DOOR', 'sameTimeMinutes', nationalDefault)})) as elsewhere`)
   const name = verdict.pass?.name ?? said
   const guest = {
-    // The same copy is the same guest.
+    // Derive the id from the copy, so that a second scan does not add a second guest.
     memberId: shown?.memberId ?? idWithoutRecord(verdict.pass?.copyId ?? said),
     name: shown?.name ?? name,
     capacity: shown === undefined && verdict.pass === null ? ('OBSERVER' as const) : ('FLOW_IN' as const),
@@ -91,7 +91,7 @@ export async function putCheck(
   return ctx.get(sql<Check>`select ${columns} from floating.door_check d where d.county = ${county} and d.id = ${checkId}`)
 }
 
-/** A name heard at a door is written as it sounds. */
+/** Compares names by pinyin, because staff at the door write a name as they hear it. */
 const soundsAlike = (one: string, other: string) => spellPerson(one).pinyin === spellPerson(other).pinyin
 
 const ofAnother = (said: string) =>
@@ -102,7 +102,7 @@ const ofAnother = (said: string) =>
     `The number is not that of “${said}”. Check the name; if the pass or letter is somebody else's, check again without the number and write the name only.`,
   )
 
-/** What is written down of a pass or a letter of which only the number was said. */
+/** Returns the result message for a pass or letter that was looked up by number only. */
 const byNumber = (shown: Shown) =>
   shown.passState !== 'ACTIVE'
     ? ended(shown).sentence
@@ -110,7 +110,7 @@ const byNumber = (shown: Shown) =>
       ? { zh: '按证明信上的号码查到。', en: 'Found by the number on the letter.' }
       : { zh: '按证号查到，没有核验二维码。', en: 'Found by the number of the pass; no code was checked.' }
 
-/** On the roster; or, where the record is confirmed already, on the record the three share. */
+/** Adds the guest to the roster. If the gathering is already confirmed, records a late participation instead. */
 async function admit(
   ctx: Context,
   branch: MeetingScope,
@@ -122,7 +122,7 @@ async function admit(
   if (guest.capacity === 'FLOW_IN') recordLate(ctx, branch, gatheringId, guest.memberId, guest.name)
 }
 
-/** Checks made here and below, newest first. */
+/** Lists the entry checks in this subtree, newest first. */
 export async function listChecks(ctx: Context, node: Node, query: QueryOf<typeof contract.listDoorChecks>) {
   const rows = await ctx.query(sql<Check & { key: string }>`
     select ${columns}, ${keyOfMoment(sql`d.device_at`)} as key from floating.door_check d

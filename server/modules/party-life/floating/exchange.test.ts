@@ -1,4 +1,4 @@
-/** The border of the system is not the border of the service: provinces sign for each other, other software reads the pass, and fraud has words of its own. */
+/** Tests signed exchange files between provinces, pass verification by third-party software, and misuse of passes and keys. */
 import { randomUUID } from 'node:crypto'
 import { StatusList } from '@sd-jwt/jwt-status-list'
 import { calculateJwkThumbprint, CompactSign, compactVerify, decodeJwt, decodeProtectedHeader, importJWK, type JWK } from 'jose'
@@ -57,7 +57,7 @@ const fileOf = (copyId: string) => ({
 const importAt = (file: string) => story.secretary.ask(importExchange, { params: { organisationId: story.home }, body: { file } })
 const codeOf = ({ body }: { body: unknown }) => (body as { code?: string }).code
 
-test('what a host outside the province recorded counts once, however often its file comes; altered or by a stranger nothing of it is taken', async () => {
+test("a partner province's file is imported once, and an altered file or unknown signer is rejected", async () => {
   const registrationId = await registered(story, story.memberId, { destination: { areaCode: '441900', place: '东莞', fixed: true } })
   await issued(testApp, story, registrationId)
   const { copyId } = await bound(story.member)
@@ -90,7 +90,7 @@ test('what a host outside the province recorded counts once, however often its f
   expect(items[0]).toMatchObject({ hostId: null, hostName: '广东省 东莞市长安镇党群服务中心', attendance: 'PRESENT' })
 })
 
-test('other software finds keys and revocations of the twin where it says they are', async () => {
+test('a third-party verifier finds the keys and status list at the URLs in the JWT form of the pass', async () => {
   const registrationId = await registered(story, story.memberId)
   await issued(testApp, story, registrationId)
   const pair = await crypto.subtle.generateKey(algorithm, false, ['sign', 'verify'])
@@ -117,7 +117,7 @@ test('other software finds keys and revocations of the twin where it says they a
   expect(await now()).toBe(1)
 })
 
-test('one pass shown at two places at once is let in at both by people, and both are told', async () => {
+test('a pass shown at two gatherings at once can be admitted at both, and the second check is flagged', async () => {
   const registrationId = await registered(story, story.memberId)
   await issued(testApp, story, registrationId)
   const phone = await bound(story.member)
@@ -134,12 +134,12 @@ test('one pass shown at two places at once is let in at both by people, and both
   ])
 })
 
-test('a key that got out is withdrawn without another committee having to issue anything anew', async () => {
+test('withdrawing a leaked key leaves the passes of other committees valid', async () => {
   const registrationId = await registered(story, story.memberId)
   await issued(testApp, story, registrationId)
   const phone = await bound(story.member)
   const organisationId = testApp.node('甲镇党委').id
-  // Another committee of the same county, with a pass of its own key.
+  // A second committee issues a pass with its own key.
   const [otherId = ''] = await testApp.addMembers('丙村党支部', 1)
   const other = {
     ...story,

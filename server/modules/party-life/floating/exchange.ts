@@ -1,6 +1,6 @@
 /**
- * Province to province: a signed file introduces a member to a host outside, and a signed file brings back what was recorded there, so that
- * the border of the system is not the border of the service. JWS (ES256, RFC 7515), signed by a province's root key.
+ * Exchange files for members hosted in another province. One file introduces the member to the host; another brings back the participation
+ * recorded there. Both are JWS (ES256, RFC 7515), signed with a province's root key.
  */
 import { CompactSign, compactVerify, importJWK } from 'jose'
 import { z } from 'zod'
@@ -31,7 +31,7 @@ import { purposes } from './trust.ts'
 const introductionType = 'yigongli-introduction+jws'
 export const participationsType = 'yigongli-participations+jws'
 
-/** What comes back. The copy of the pass names the member; nothing else about a person is in it. */
+/** The file returned by the host. It identifies a member only by the id of the pass copy. */
 export const ParticipationFile = z.strictObject({
   fileId: Id,
   madeOn: Day,
@@ -52,7 +52,10 @@ export const ParticipationFile = z.strictObject({
     .max(2000),
 })
 
-/** The file for a host outside: who comes, from where, and the copies of the pass they may show. @throws DomainError WRONG_STATE without a pass */
+/**
+ * Builds the signed introduction for a host in another province: member, home branch, absence and valid pass copies.
+ * @throws DomainError WRONG_STATE if there is no valid pass copy
+ */
 export async function introduction(ctx: Context, secrets: Secrets, stored: Stored): Promise<string> {
   const copies = await ctx.query(sql<{ id: string; text: string }>`
     select c.id, c.text from floating.copy c join floating.pass p on p.county = c.county and p.id = c.pass_id
@@ -76,7 +79,10 @@ export async function introduction(ctx: Context, secrets: Secrets, stored: Store
   return signFile(secrets, introductionType, content)
 }
 
-/** Signed by the root key of this province. @throws Error where it has none */
+/**
+ * Signs content with this province's root key.
+ * @throws Error if there is no root key
+ */
 export function signFile({ certifiers: [root] }: Secrets, type: string, content: object): Promise<string> {
   if (root === undefined) throw new Error('the key file holds no root key')
   return new CompactSign(new TextEncoder().encode(JSON.stringify(content)))
@@ -86,7 +92,10 @@ export function signFile({ certifiers: [root] }: Secrets, type: string, content:
 
 const refusal = (code: string, zh: string, en: string) => validationError(code, 'body.file', zh, en)
 
-/** What a partner province has signed, if it is of this type and shape. @throws DomainError EXCHANGE_UNKNOWN, EXCHANGE_DAMAGED, EXCHANGE_CONTENT, EXCHANGE_UNTRUSTED */
+/**
+ * Verifies a file signed by a partner province, checks its type and schema, and returns the content.
+ * @throws DomainError EXCHANGE_UNKNOWN, EXCHANGE_DAMAGED, EXCHANGE_CONTENT, EXCHANGE_UNTRUSTED
+ */
 export async function openSigned<Content extends { madeOn: string }>(
   ctx: Context,
   file: string,
@@ -135,7 +144,10 @@ export async function openSigned<Content extends { madeOn: string }>(
   return { partner, content }
 }
 
-/** Whoever signed it was trusted on the day it was made. @throws DomainError EXCHANGE_UNTRUSTED */
+/**
+ * Checks that the signing key was trusted on the file's date, and that the date is not in the future.
+ * @throws DomainError EXCHANGE_UNTRUSTED
+ */
 function mayHaveSigned(ctx: Context, partner: TrustedKey, madeOn: string): void {
   const untrusted = (zh: string, en: string) => refusal('EXCHANGE_UNTRUSTED', `${zh}，一条也没有导入。`, `${en}; nothing was taken in.`)
   if (madeOn > dayOf(ctx.now)) throw untrusted(`文件写的日期${madeOn}还没有到，请对方核对`, `It is dated ${madeOn}, a day to come`)
@@ -171,7 +183,7 @@ const reasons = {
 type Left = keyof typeof reasons
 type Item = z.output<typeof ParticipationFile>['items'][number]
 
-/** Why an item is left out; undefined when it is as it should be. */
+/** Returns the reason to skip an item, or undefined if it is valid. */
 function amiss({ on }: Item, madeOn: string, partner: TrustedKey, { outOn, endedOn, passFrom }: Stored): Left | undefined {
   if (on > madeOn) return 'AHEAD'
   if (on < dayOf(new Date(partner.from))) return 'BEFORE_TRUST'
@@ -179,7 +191,7 @@ function amiss({ on }: Item, madeOn: string, partner: TrustedKey, { outOn, ended
   return passFrom === null || on < passFrom ? 'BEFORE_PASS' : undefined
 }
 
-/** Takes in what a host outside recorded. The same file again, whole or in parts, adds nothing. */
+/** Imports the participation recorded by a host in another province. Items that were imported before are not added again. */
 export async function importFile(ctx: Context, node: Node, file: string): Promise<Imported> {
   const { partner, content } = await openSigned(ctx, file, participationsType, ParticipationFile)
   const left = new Map<Left, number>()

@@ -1,4 +1,4 @@
-/** Given a member of 甲村 who works in another county: from the registration to a record that home, host and member read alike. */
+/** Follows a member of 甲村 who works in another county, from registration to the participation record shared by home, host and member. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import {
@@ -53,8 +53,8 @@ beforeEach(async () => {
 
 const year = Number(today.slice(0, 4))
 
-describe('the whole way', () => {
-  test('what a guest takes part in at the host is one row for member, home and host, and credited at home', async () => {
+describe('the full lifecycle', () => {
+  test('attendance at the host creates one row that member, home and host all see, and is credited at home', async () => {
     const { member, memberId, secretary, hostBranch, home, branch } = story
     const registrationId = await registered(story, memberId)
     await issued(testApp, story, registrationId)
@@ -63,7 +63,7 @@ describe('the whole way', () => {
     await assigned(story, registrationId)
     const gatheringId = await begun(story)
     const params = { organisationId: branch, gatheringId }
-    // On the roster without a vote, before anybody looked at a pass.
+    // The guest is on the roster without a vote, even before the entry check.
     const roster = (await hostBranch.call(getGathering, { params })).roster
     expect(roster.find((row) => row.memberId === memberId)).toMatchObject({
       capacity: 'FLOW_IN',
@@ -108,7 +108,7 @@ describe('the whole way', () => {
     expect(registration).toMatchObject({ state: 'PARTICIPATING', pass: { state: 'ACTIVE', coSignedByName: '乙镇党委' } })
   })
 
-  test('at home the member is excused from meetings meanwhile, and their file says where they are', async () => {
+  test('a hosted member is excused from home meetings, and their file shows the destination', async () => {
     const { member, memberId, secretary, home } = story
     const registrationId = await registered(story, memberId)
     await testApp.catchUp()
@@ -137,7 +137,7 @@ describe('the whole way', () => {
   })
 })
 
-test('a gathering that is none of the organisation is not opened to guests, and not closed', async () => {
+test('opening or closing an unknown gathering to guests fails with NOT_FOUND', async () => {
   const { secretary, home } = story
   for (const open of [true, false]) {
     const params = { organisationId: home, gatheringId: randomUUID() }
@@ -146,7 +146,7 @@ test('a gathering that is none of the organisation is not opened to guests, and 
 })
 
 describe('registering', () => {
-  test('somebody is away once: a second registration says since when, and the same one again is the same', async () => {
+  test('a second open registration is rejected, and repeating the first changes nothing', async () => {
     const { memberId, secretary, member, home } = story
     const registrationId = await registered(story, memberId)
     const again = await secretary.call(putRegistration, { params: { organisationId: home, registrationId }, body: departure(memberId) })
@@ -160,7 +160,7 @@ describe('registering', () => {
     expect((await member.refusal(registerMyself, { params: { registrationId: randomUUID() }, body: own })).code).toBe('ALREADY_OUT')
   })
 
-  test('a short absence is advised a letter, a fixed place a transfer, and three who leave together a branch of their own', async () => {
+  test('advises a letter for a short absence, a transfer for a fixed place, and a branch for three who leave together', async () => {
     const { secretary, home } = story
     const ids = await testApp.addMembers('甲村党支部', 3)
     const short = await registered(story, story.memberId, {
@@ -175,7 +175,7 @@ describe('registering', () => {
     expect(await adviceOf(all[0] ?? '')).toEqual(['FLOW-TRANSFER', 'FLOW-GROUP'])
   })
 
-  test('by oneself, and seen by the secretary', async () => {
+  test("a member's own registration appears in the secretary's list", async () => {
     const { member, memberId, secretary, home } = story
     const { memberId: _own, ...body } = departure(memberId)
     const registrationId = randomUUID()
@@ -188,7 +188,7 @@ describe('registering', () => {
 })
 
 describe('the pass', () => {
-  test('is one at a time: a new one ends the old one and its copies', async () => {
+  test('and its copies become invalid when a new pass is issued', async () => {
     const { member, memberId } = story
     const registrationId = await registered(story, memberId)
     await issued(testApp, story, registrationId)
@@ -200,7 +200,7 @@ describe('the pass', () => {
     expect((await verify(await shown(fresh), await trustOf(testApp), new Date())).outcome).toBe('VALID')
   })
 
-  test('suspended, resumed, revoked: the list says so from then on', async () => {
+  test('has its suspension, resumption and revocation published in the status list', async () => {
     const { member, memberId, committee } = story
     const registrationId = await registered(story, memberId)
     await issued(testApp, story, registrationId)
@@ -222,7 +222,7 @@ describe('the pass', () => {
     ).toBe('WRONG_STATE')
   })
 
-  test('needs a key of the committee, certified by those above', async () => {
+  test('cannot be issued by a committee that has no issuer key', async () => {
     const { memberId } = story
     const registrationId = await registered(story, memberId)
     const wrong = await testApp.signIn('COMMITTEE_ADMIN', '甲县委')
@@ -235,7 +235,7 @@ describe('the pass', () => {
 })
 
 describe('at the host', () => {
-  test('reported in by the number at a counter; a pass that was revoked is refused with what to do', async () => {
+  test('a member can report in by pass number, but not with an unknown or revoked pass', async () => {
     const { memberId, committee, hostCommittee, host, secretary, home } = story
     const registrationId = await registered(story, memberId)
     await issued(testApp, story, registrationId)
@@ -250,7 +250,7 @@ describe('at the host', () => {
     expect((await hostCommittee.refusal(takeIn, arrive(pass?.number ?? ''))).code).toBe('PASS_REFUSED')
   })
 
-  test('a host that says the member has moved on no longer sees them; home still does', async () => {
+  test('after the host records a move, home can still read the registration and the host cannot', async () => {
     const { member, memberId, hostCommittee, host, secretary, home } = story
     const registrationId = await registered(story, memberId)
     await issued(testApp, story, registrationId)
@@ -265,13 +265,13 @@ describe('at the host', () => {
     const atHome = await secretary.call(getRegistration, { params: { organisationId: home, registrationId } })
     expect(atHome).toMatchObject({ state: 'MOVED', destination: { place: '另一个工地' }, hostId: null, branchId: null })
     expect(atHome.entries.map(({ action }) => action)).toEqual(expect.arrayContaining(['MOVE', 'ASSIGN', 'REPORT_IN', 'ISSUE']))
-    // Was: the host could not see the clocks it set off, and nobody was reminded to report in at the next place.
+    // The deadline to report in at the next place must start, although the host can no longer see the registration.
     await testApp.catchUp()
     const due = await secretary.call(listFloating, { params: { organisationId: home }, query: { clock: 'FLOW-ARRIVE' } })
     expect(due.items.map(({ id }) => id)).toContain(registrationId)
   })
 
-  test('the member reads and attends what the host branch does, until they leave it', async () => {
+  test('the member holds a guest post at the host branch until they move away', async () => {
     const { member, memberId, branch } = story
     const registrationId = await registered(story, memberId)
     await issued(testApp, story, registrationId)
@@ -288,13 +288,13 @@ describe('at the host', () => {
     expect((await member.call(getMyFloating)).registration).toMatchObject({ state: 'MOVED' })
   })
 
-  test('whoever is admitted takes part, whatever the pass said; after the record is confirmed too', async () => {
+  test('an admitted guest takes part whatever the verification result, even after the record is confirmed', async () => {
     const { member, memberId, hostBranch, hostRecorder, branch, secretary, home } = story
     const registrationId = await registered(story, memberId)
     await issued(testApp, story, registrationId)
     const phone = await bound(member)
     const gatheringId = await begun(story)
-    // A copy without the phone's proof is the word of whoever stands at the door, who then does not confirm.
+    // Admitting a copy without holder proof is a manual decision, so the person who does it cannot confirm the record.
     const check = (presented: string, admitted: boolean) =>
       hostRecorder.call(putDoorCheck, {
         params: { organisationId: branch, gatheringId, checkId: randomUUID() },
@@ -312,7 +312,7 @@ describe('at the host', () => {
     await confirmed(story, gatheringId)
     const other = await begun(story)
     await confirmed(story, other)
-    // The phone of the door comes back into range only now.
+    // The phone used at the door comes back online only after confirmation.
     await hostBranch.call(putDoorCheck, {
       params: { organisationId: branch, gatheringId: other, checkId: randomUUID() },
       body: {
@@ -327,8 +327,7 @@ describe('at the host', () => {
     expect(items.map((item) => item.gatheringId)).toEqual(expect.arrayContaining([gatheringId, other]))
   })
 
-  // Was: whoever was turned away at a gathering nobody knew gave an error 500.
-  test('nobody is turned away at a gathering that does not exist', async () => {
+  test('turning a visitor away from an unknown gathering returns 404', async () => {
     const answer = await story.hostBranch.ask(putDoorCheck, {
       params: { organisationId: story.branch, gatheringId: randomUUID(), checkId: randomUUID() },
       body: { presented: '介绍信', name: '韦昌盛', deviceAt: new Date().toISOString(), admitted: false },
@@ -336,8 +335,7 @@ describe('at the host', () => {
     expect(answer).toMatchObject({ status: 404, body: { code: 'NOT_FOUND' } })
   })
 
-  // Was: the number of a pass was “no pass”, and who was let in all the same stood on the roster as “来宾”, a floating member, for ever.
-  test('at the door a typed number is looked up; of whom nothing shown tells, the name is written down', async () => {
+  test('an entry check looks up a typed number, and admits an unidentified visitor by name as an observer', async () => {
     const { memberId, hostRecorder, hostBranch, branch, secretary, home } = story
     const registrationId = await registered(story, memberId)
     await issued(testApp, story, registrationId)
@@ -356,8 +354,7 @@ describe('at the host', () => {
     expect(roster.find((row) => row.name === '韦昌盛')).toMatchObject({ capacity: 'OBSERVER', state: 'PRESENT_ONSITE' })
   })
 
-  // Was: a letter had nothing to be found by; whoever showed one was written down by name, only sat in, and had taken part nowhere.
-  test('whoever shows a letter is taken in by its number, and it is on record at home', async () => {
+  test('a guest admitted by letter number gets a participation record at home', async () => {
     const { memberId, hostRecorder, hostCommittee, host, branch, secretary, home } = story
     const registrationId = await registered(story, memberId, { outOn: today, expectedBackOn: addDays(today, 20) })
     const params = { organisationId: home, registrationId }
@@ -378,9 +375,7 @@ describe('at the host', () => {
     expect(items).toMatchObject([{ gatheringId, attendance: 'PRESENT' }])
   })
 
-  // Was: whoever came with somebody else's number was written down under their own name, and the other had taken part; nobody heard of two places at once;
-  // and who showed it at home was let in and stayed absent.
-  test('a number is that of one person, at one place, and at home they are a member', async () => {
+  test('a typed number must match the name, is flagged when used in two places, and counts as a member at home', async () => {
     const { memberId, hostRecorder, hostBranch, branch, secretary, home } = story
     const registrationId = await registered(story, memberId)
     await issued(testApp, story, registrationId)
@@ -402,8 +397,7 @@ describe('at the host', () => {
     expect(roster.find((row) => row.memberId === memberId)).toMatchObject({ capacity: 'MEMBER', state: 'PRESENT_ONSITE' })
   })
 
-  // Was: “found by the number of the pass”, whatever had become of it; a counter took in somebody whose pass had run out.
-  test('a typed number says at the door what has become of the pass', async () => {
+  test('a typed number reports an expired, suspended or revoked pass', async () => {
     const { memberId, committee, hostBranch, hostCommittee, branch, host, secretary, home } = story
     const registrationId = await registered(story, memberId)
     const passId = await issued(testApp, story, registrationId)
@@ -432,7 +426,7 @@ describe('at the host', () => {
     expect(await said()).toContain('已被收回')
   })
 
-  test('a disputed row is answered by the host in sight of all three', async () => {
+  test("the host's answer to a dispute is visible to member, home and host", async () => {
     const { member, memberId, hostBranch, branch, secretary, home } = story
     const registrationId = await registered(story, memberId)
     await issued(testApp, story, registrationId)
@@ -464,7 +458,7 @@ describe('at the host', () => {
     ])
     expect(seen[0].items).toEqual([answered])
     expect(seen[1].items).toEqual([answered])
-    // Seen to fail: the row said that he had been there, and his registration that nothing was on record.
+    // The correction must also update the registration's state and deadlines.
     await testApp.catchUp()
     const { state, clocks } = await secretary.call(getRegistration, { params: { organisationId: home, registrationId } })
     expect(state).toBe('PARTICIPATING')

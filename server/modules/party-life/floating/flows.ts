@@ -1,4 +1,4 @@
-/** Flows between counties and places, none below five, nor to be worked out from the others. */
+/** Counts floating members by origin and destination. Hides counts below five, and counts from which a hidden one could be derived. */
 import type { z } from 'zod'
 import type * as contract from '#contract/party-life/floating'
 import { areaNames } from '#modules/directory/areas'

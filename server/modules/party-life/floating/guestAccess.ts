@@ -1,9 +1,10 @@
-/** Guests at the branch that took them in: they may read and attend what it does. */
+/** Lets floating members read and attend the gatherings of their host branch. */
 import { type Context, type Services, sql } from '#platform'
 
 /**
- * Gives the post of a guest to everybody who is assigned to a branch and has none: on the day they are assigned, or with their account when that
- * comes later. It stands after posts given in the same moment. @param memberIds only these; default: all
+ * Grants a GUEST post to each assigned member who lacks one. Runs on assignment, or later when the member gets an account. The post sorts
+ * after other posts granted at the same moment.
+ * @param memberIds limits the members; defaults to all
  */
 export async function welcomeGuests(ctx: Context, { forget }: Pick<Services, 'forget'>, memberIds?: readonly string[]): Promise<void> {
   await ctx.query(sql`

@@ -1,10 +1,6 @@
 /**
- * A pass is a decision: nobody takes it on what they registered, nor for themselves; and nobody answers or judges themselves at the host.
- *
- * What members cannot do for themselves they do not do in a post either; whoever may do it instead is asked to.
- *
- * Seen to fail as it was: the town's clerk registered an absence and issued the pass for it alone, issued one to herself, and a secretary who is
- * a guest of his own branch answered his own dispute and wrote the opinion on himself.
+ * Tests separation of duties. An officer cannot issue a pass for an absence they registered or for themselves, answer their own dispute, or
+ * write their own yearly opinion. Another officer is asked to act instead.
  */
 import { randomUUID } from 'node:crypto'
 import { exportJWK, generateKeyPair } from 'jose'
@@ -46,7 +42,7 @@ afterAll(() => testApp.close())
 
 const issue = (registrationId: string) => deciding(testApp, registrationId, 'ISSUE', ago(1))
 
-test('who registered an absence does not issue the pass; another of the committee does', async () => {
+test('the officer who registered an absence cannot issue its pass, but a colleague can', async () => {
   const [memberId = ''] = await testApp.addMembers('甲村党支部', 1)
   const registrationId = randomUUID()
   await story.committee.call(putRegistration, { params: { organisationId: town, registrationId }, body: departure(memberId) })
@@ -57,7 +53,7 @@ test('who registered an absence does not issue the pass; another of the committe
   expect(await colleague.call(takeStep, issue(registrationId))).toMatchObject({ pass: { state: 'ACTIVE' } })
 })
 
-test('nobody issues or resumes a pass of their own', async () => {
+test('an officer cannot issue or resume their own pass', async () => {
   const [memberId = ''] = await testApp.addMembers('甲村党支部', 1)
   const clerk = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委', { memberId })
   const registrationId = await registered(story, memberId)
@@ -67,8 +63,8 @@ test('nobody issues or resumes a pass of their own', async () => {
   expect(await clerk.refusal(takeStep, deciding(testApp, registrationId, 'RESUME'))).toMatchObject({ code: 'SAME_PERSON' })
 })
 
-// Was: its holder, secretary of his own branch, declared himself lost and found, and reported in at a host.
-test('a suspended pass is woken by its committee alone, and nobody reports in with it', async () => {
+// Otherwise a branch could lift a suspension by declaring the member lost and then found.
+test('only the committee can resume a pass it suspended, and a suspended pass cannot be used to report in', async () => {
   const { secretary, committee, home, branch } = story
   const [memberId = ''] = await testApp.addMembers('甲村党支部', 1)
   const member = await testApp.signIn('MEMBER', '甲村党支部', { memberId })
@@ -90,8 +86,7 @@ test('a suspended pass is woken by its committee alone, and nobody reports in wi
   expect(await take({ action: 'FIND', note: '来电' })).toMatchObject({ pass: { state: 'ACTIVE' } })
 })
 
-// Was: of three passes issued at once one stayed good that the platform took for closed, and nobody could take it back.
-test('of passes issued at once the last one is the pass, and is taken back', async () => {
+test('after concurrent issues only the last pass is active, and it can be revoked', async () => {
   const [memberId = ''] = await testApp.addMembers('甲村党支部', 1)
   const registrationId = await registered(story, memberId)
   for (let n = 0; n < 5; n += 1) {
@@ -100,7 +95,7 @@ test('of passes issued at once the last one is the pass, and is taken back', asy
   }
 })
 
-test('a guest who leads the branch that took them in neither answers their own dispute nor writes the opinion on themselves', async () => {
+test('a guest who is secretary of the host branch cannot answer their own dispute or write their own opinion', async () => {
   const registrationId = await registered(story, story.memberId)
   await issued(testApp, story, registrationId)
   await takenIn(story, await bound(story.member))
@@ -119,8 +114,7 @@ test('a guest who leads the branch that took them in neither answers their own d
   expect(await story.hostBranch.call(answerDispute, answer)).toMatchObject({ attendance: 'PRESENT' })
 })
 
-// Was: the pass of somebody who had been expelled stayed good, and the host made them a guest of its branch.
-test('whoever is no member any more has no pass and no place at a host', async () => {
+test('ending a membership revokes the pass and closes the registration', async () => {
   const [memberId = ''] = await testApp.addMembers('甲村党支部', 1)
   const member = await testApp.signIn('MEMBER', '甲村党支部', { memberId })
   const registrationId = await registered(story, memberId)
@@ -135,8 +129,7 @@ test('whoever is no member any more has no pass and no place at a host', async (
   expect(await story.secretary.call(getRegistration, seen)).toMatchObject({ state: 'CLOSED', pass: { state: 'REVOKED' } })
 })
 
-// Was: a secretary who went away wrote his own letter, said that he had been in touch with himself, and inspected himself on return.
-test('who leads the branch is looked after by the superior, or by another who leads it', async () => {
+test("a secretary's own absence is handled by another secretary of the branch, or else by the superior", async () => {
   const small = testApp.node('乙村党支部').id
   const [memberId = ''] = await testApp.addMembers('乙村党支部', 1)
   await testApp.inside((ctx) => ctx.query(sql`update platform.post set until_day = platform.today() - 1 where node_id = ${small}`))
@@ -169,8 +162,8 @@ test('who leads the branch is looked after by the superior, or by another who le
   expect(await deputy.call(takeStep, taking('RETURN'))).toMatchObject({ state: 'RETURNED' })
 })
 
-// Was: the host read the registration of a stranger in another county who had used the same id, and a door let in whoever had put a copy under another's.
-test('an id is one registration and one copy in the whole province', async () => {
+// Ids are looked up across counties, so a duplicate would expose another member's registration or pass.
+test('registration ids and copy ids are unique across the province', async () => {
   const { hostBranch, hostCommittee, host, branch } = story
   const people = async (home: string) => {
     const [memberId = ''] = await testApp.addMembers(home, 1)
@@ -196,8 +189,7 @@ test('an id is one registration and one copy in the whole province', async () =>
   expect(await there.person.refusal(bindPass, copied)).toMatchObject({ code: 'ID_TAKEN' })
 })
 
-// Was: both were opened, since neither saw the other.
-test('of two who register under one id at once one is refused', async () => {
+test('of two concurrent registrations with the same id, one is rejected', async () => {
   const homes = ['甲村党支部', '丙村党支部']
   const { memberId: _memberId, ...body } = departure('')
   for (let n = 0; n < 4; n += 1) {

@@ -1,9 +1,8 @@
 /**
- * Whatever sequence of registering, issuing, moving, revoking, presenting, confirming and sending again: nobody has two passes that are good,
- * nobody is in the air, nothing anybody took part in is counted twice or lost, and what verifies is what the committee would say.
+ * Property test over random sequences of actions and retries. A member never has two valid passes, the host always matches the state, no
+ * participation is lost or counted twice, and pass verification agrees with the stored pass state.
  *
- * Seen to fail: with the copies of the old pass left good when a new one is issued; with those of a revoked pass left good; with late guests not
- * recorded; with the late ones not overruling that somebody was missed.
+ * It fails if copies of a replaced or revoked pass stay valid, or if a late entry check is not recorded or does not override an absence.
  */
 import { randomUUID } from 'node:crypto'
 import fc from 'fast-check'
@@ -57,12 +56,12 @@ const actions = [
 ] as const
 type Action = (typeof actions)[number]
 
-/** What was done, as a person with a pencil would keep it. */
+/** A simple model of the actions taken so far. */
 class World {
   registrationId: string | undefined
   phones: Phone[] = []
   gatheringId: string | undefined
-  /** Whose record was confirmed last. */
+  /** Id of the most recently confirmed gathering. */
   heldLast: string | undefined
   /** Gatherings at which the host let the member in. */
   attended = new Set<string>()
@@ -80,7 +79,7 @@ class World {
   }
 }
 
-/** Tries an action; a refusal is an answer too, a mistake of the server is not. */
+/** Returns whether a request succeeded. A rejection is allowed, but a server error fails the test. */
 async function attempt(work: Promise<{ status: number; body: unknown }>): Promise<boolean> {
   const { status, body } = await work
   if (status >= 500) throw new Error(JSON.stringify(body))
@@ -110,7 +109,7 @@ async function act(world: World, action: Action): Promise<void> {
     case 'ISSUE': {
       const issue = deciding(testApp, registrationId, 'ISSUE')
       await attempt(committee.ask(takeStep, issue))
-      // Sent again, the answer having been lost.
+      // Retry, as if the response had been lost.
       await attempt(committee.ask(takeStep, issue))
       return
     }
@@ -169,7 +168,7 @@ async function act(world: World, action: Action): Promise<void> {
       world.gatheringId = undefined
       return
     case 'PRESENT_LATE': {
-      // The phone at the door comes back into range when the record has long been confirmed.
+      // The phone used at the door comes back online after the record is confirmed.
       if (world.phone === undefined || world.heldLast === undefined) return
       const body = { presented: await shown(world.phone), deviceAt: new Date().toISOString(), admitted: true as const }
       world.lastCheck = { gatheringId: world.heldLast, checkId: randomUUID(), body }
@@ -188,7 +187,7 @@ async function send(world: World, who: Person, organisationId: string): Promise<
   if (await attempt(who.ask(putDoorCheck, { params: { organisationId, gatheringId, checkId }, body }))) world.attended.add(gatheringId)
 }
 
-/** What must hold at any moment. */
+/** Asserts the invariants that must hold after every action. */
 async function judge(world: World): Promise<void> {
   const { good, open } = await testApp.inside((ctx) =>
     ctx.get(sql<{ good: number; open: number }>`
@@ -201,11 +200,11 @@ async function judge(world: World): Promise<void> {
   const registration = await story.secretary.call(getRegistration, {
     params: { organisationId: story.home, registrationId: world.registrationId },
   })
-  // Not in the air: with a host there are those who look after them, without one it says where they are on the way to.
+  // A registration has a host exactly when it is in a hosted state.
   const hosted = ['REPORTED_IN', 'ASSIGNED', 'PARTICIPATING'].includes(registration.state)
   expect(registration.hostId !== null).toBe(hosted)
   if (registration.state === 'ASSIGNED' || registration.state === 'PARTICIPATING') expect(registration.branchId).not.toBeNull()
-  // What a stranger's phone says is what the committee says.
+  // An offline verifier agrees with the stored pass state.
   const trust = await trustOf(testApp)
   const outcomes = []
   for (const phone of world.phones) outcomes.push((await verify(await shown(phone), trust, new Date())).outcome)
@@ -215,7 +214,7 @@ async function judge(world: World): Promise<void> {
   if (outcomes.includes('SUSPENDED')) expect(state).toBe('SUSPENDED')
 }
 
-/** Once everything has arrived: each gathering they were let in to is one row, and there is no other. */
+/** Asserts that, after all events are processed, the member is present exactly once at each gathering that admitted them. */
 async function judgeParticipations(world: World): Promise<void> {
   if (world.gatheringId !== undefined) await confirmed(story, world.gatheringId)
   await testApp.catchUp()
@@ -229,7 +228,7 @@ async function judgeParticipations(world: World): Promise<void> {
 }
 
 const weighted = fc.constantFrom<Action>(...actions)
-/** Mostly along a way, so that it is walked to the end often enough, with anything in between. */
+/** Generates the given sequence with random actions in between, so that enough runs reach the later states. */
 const along = (...way: Action[]) =>
   fc
     .tuple(...way.map((action) => fc.tuple(fc.constant(action), fc.array(weighted, { maxLength: 1 }))))
@@ -241,7 +240,7 @@ const histories = fc.oneof(
   fc.array(weighted, { maxLength: 14 }),
 )
 
-test('no history leaves two passes, a member in the air, or something counted twice or lost', async () => {
+test('random action sequences never produce two passes, an inconsistent host, or lost or duplicate participation', async () => {
   await fc.assert(
     fc.asyncProperty(histories, async (history) => {
       const [memberId = ''] = await testApp.addMembers('甲村党支部', 1)
@@ -256,7 +255,7 @@ test('no history leaves two passes, a member in the air, or something counted tw
   )
 }, 240_000)
 
-test('two hosts that scan the same pass at the same moment: one takes the member in', async () => {
+test('when two hosts scan the same pass concurrently, only one succeeds', async () => {
   const [memberId = ''] = await testApp.addMembers('甲村党支部', 1)
   const world = new World(await testApp.signIn('MEMBER', '甲村党支部', { memberId }), memberId)
   for (const action of ['REGISTER', 'ISSUE', 'BIND'] as const) await act(world, action)

@@ -1,4 +1,4 @@
-/** 集中返乡: the weeks around the Spring Festival, in which the home branch meets its people who work away. */
+/** Homecoming season (集中返乡): the weeks around the Spring Festival, when the home branch meets its floating members. */
 import type { z } from 'zod'
 import type * as contract from '#contract/party-life/participations'
 import { type Context, type Node, Scope, sql } from '#platform'
@@ -11,13 +11,14 @@ type Homecoming = z.output<typeof contract.getHomecoming.returns>
 
 const most = 200
 
-/** The season that runs or comes next. */
+/** Returns the current season, or the next one. */
 function nextSeason(when: RuleContext) {
   const year = Number(when.on.slice(0, 4))
   const festival = [year, year + 1].map(springFestival).find((day) => homeSeason(day, when).until >= when.on) ?? springFestival(year + 1)
   return { festival, ...homeSeason(festival, when) }
 }
 
+/** Returns the season's dates, the members who may come home, and proposed gatherings. */
 export async function homecoming(ctx: Context, node: Node): Promise<Homecoming> {
   const when = { on: dayOf(ctx.now), at: node.county }
   const { festival, from, until } = nextSeason(when)
@@ -51,7 +52,7 @@ export async function homecoming(ctx: Context, node: Node): Promise<Homecoming> 
   }
 }
 
-/** Once before the festival for training, once after it for the life of the branch; days that are no holiday. */
+/** Proposes a lecture before the festival and two branch gatherings after it, all outside the public holiday. */
 const proposalsFor = (festival: string): Homecoming['proposals'] => [
   {
     kind: 'PARTY_LECTURE',

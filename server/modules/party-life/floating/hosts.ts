@@ -1,4 +1,4 @@
-/** Where a floating member is welcome: places published by hosts, and gatherings open to guests. */
+/** Host places that floating members can visit, and gatherings that are open to guests. */
 import type { z } from 'zod'
 import type * as contract from '#contract/party-life/hosts'
 import { areaNames } from '#modules/directory/areas'
@@ -37,7 +37,7 @@ async function present(ctx: Context, rows: readonly Row[]): Promise<Place[]> {
   })
 }
 
-/** Gatherings open to guests within a month, of these counties. */
+/** Lists these counties' gatherings that are open to guests and start within a month. */
 function openNear(ctx: Context, counties: readonly string[]) {
   return ctx.query(sql<Place['activities'][number] & { county: string; path: string }>`
     select o.county, g.path, o.organisation_id, g.id as "gatheringId", g.title, g.planned_start, g.place
@@ -46,7 +46,7 @@ function openNear(ctx: Context, counties: readonly string[]) {
       and g.state in ('PLANNED', 'NOTIFIED', 'POSTPONED') order by g.planned_start limit 200`)
 }
 
-/** Hosts of an area, the nearest level first: those that take reports before those that only welcome. */
+/** Lists the host places in an area. Places where a member can report in come first. */
 export async function listHosts(
   ctx: Context,
   { areaCode = '', q }: { areaCode?: string | undefined; q: string },
@@ -64,7 +64,10 @@ export async function listHosts(
 const contentOf = ({ address, hours, languages, route, phone, takesIn }: z.output<typeof contract.HostPlaceInput>) =>
   JSON.stringify([address, hours, languages, route, phone, takesIn])
 
-/** Publishes or changes the place. The same again changes nothing. @throws DomainError STALE_VERSION */
+/**
+ * Creates or updates a host place. Idempotent.
+ * @throws DomainError STALE_VERSION
+ */
 export async function putPlace(ctx: Context, node: Node, input: z.output<typeof contract.HostPlaceInput>): Promise<Place> {
   const { county, id } = node
   const { version, ...content } = input
@@ -82,7 +85,10 @@ export async function putPlace(ctx: Context, node: Node, input: z.output<typeof 
   return place
 }
 
-/** Is this gathering open to guests who are not assigned? @throws DomainError NOT_FOUND when it is none of this organisation */
+/**
+ * Returns whether a gathering is open to unassigned guests.
+ * @throws DomainError NOT_FOUND if it is not this organisation's gathering
+ */
 export async function isOpen(ctx: Context, node: Node, gatheringId: string): Promise<{ open: boolean }> {
   const { county } = await heldHere(ctx, node, gatheringId)
   return ctx.get(sql<{ open: boolean }>`
@@ -95,7 +101,10 @@ async function heldHere(ctx: Context, node: Node, gatheringId: string): Promise<
   return branch
 }
 
-/** Opens a gathering to guests who are not assigned, or closes it to them. @throws DomainError NOT_FOUND when it is none of this organisation */
+/**
+ * Opens or closes a gathering to unassigned guests.
+ * @throws DomainError NOT_FOUND if it is not this organisation's gathering
+ */
 export async function openToGuests(ctx: Context, node: Node, gatheringId: string, open: boolean): Promise<{ open: boolean }> {
   const { county } = await heldHere(ctx, node, gatheringId)
   await ctx.query(

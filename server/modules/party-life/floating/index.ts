@@ -21,7 +21,7 @@ export const floating: Module = {
   name: 'floating',
   tables,
   handlers: routes,
-  // Meetings stand below and know nothing of who is away.
+  // The meetings module is in a lower layer and cannot import this one, so it receives a provider.
   hooks: [floatingPeopleHook.implement(people)],
   projections: [followOthers, followRecords],
   jobs: () => jobs,

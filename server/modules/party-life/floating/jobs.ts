@@ -1,21 +1,21 @@
-/** What the calendar does by itself: people are reminded of clocks that have run out, clocks turn with the year, old door checks are erased. */
+/** Scheduled jobs: send reminders for overdue deadlines, refresh deadlines each new year, expire passes and purge old entry checks. */
 import { type Context, type Job, mayDisturb, sql } from '#platform'
 import { count, dayOf, nationalDefault, type FloatClock, floatClocks } from '#rules'
 import { notifyParties } from './notifications.ts'
 import { keepClocks, select, type Stored, isOver } from './rows.ts'
 
 export const jobs: Job[] = [
-  // 09:20 and 14:20 in Asia/Shanghai; the second time for a machine that slept through the first.
+  // 09:20 and 14:20 Asia/Shanghai. The second run catches up if the server missed the first.
   { name: 'floating.remind', cron: '20 1,6 * * *', work: (ctx) => remind(ctx) },
   { name: 'floating.forget', cron: '40 18 * * *', work: forget },
 ]
 
-/** Registrations looked at in one portion. */
+/** Number of registrations per batch. */
 const atOnce = 250
 
 /**
- * Tells people once of each clock that has run out, by day only: the member, who keeps contact, and the host where it concerns them.
- * @returns `'again'` while there may be more
+ * Sends one reminder per overdue deadline, only in the daytime. It goes to the contact person and, where relevant, the member and the host.
+ * @returns `'again'` if more may remain
  */
 export async function remind(ctx: Context, most = atOnce): Promise<void | 'again'> {
   if (!mayDisturb(ctx.now)) return
@@ -37,7 +37,7 @@ export async function remind(ctx: Context, most = atOnce): Promise<void | 'again
 async function tellClock(ctx: Context, stored: Stored, { ruleId, sentence: body, dueOn, tells }: FloatClock): Promise<void> {
   if (tells === undefined) return
   const { id, name, hostId, branchId } = stored
-  // The sentence ends with the document it runs by.
+  // The body already ends with the rule's citation, so `because` does not repeat it.
   const own = {
     title: { zh: '外出登记有一件事到时候了', en: 'Something about your registration is due' },
     body,
@@ -56,7 +56,7 @@ async function tellClock(ctx: Context, stored: Stored, { ruleId, sentence: body,
   })
 }
 
-/** Passes whose last day has gone are over, and what was shown at doors is erased after the time of the rule (FLOW-DOOR). */
+/** Marks passes as expired after their last day, and deletes entry checks older than the retention period (FLOW-DOOR). */
 export async function forget(ctx: Context): Promise<void> {
   const today = dayOf(ctx.now)
   await ctx.query(sql`update floating.pass set state = 'EXPIRED' where state in ('ACTIVE', 'SUSPENDED') and valid_until < ${today}`)

@@ -1,6 +1,6 @@
 /**
- * Keys that sign passes, one committee's at a time. The province certifies them by putting them into its signed list of issuers; a key that
- * got out is withdrawn there, and no other committee's passes are touched.
+ * Per-committee keys that sign passes. The province certifies a key by adding it to its signed issuer list. Withdrawing a leaked key there
+ * does not affect other committees' passes.
  */
 import type { z } from 'zod'
 import type * as contract from '#contract/party-life/passes'
@@ -28,10 +28,13 @@ type Key = z.output<typeof contract.TrustedKey>
 
 const algorithm = { name: 'ECDSA', namedCurve: 'P-256' } as const
 
-/** Committees that may issue. Source: FLOW-PASS (基层党委), and work committees in their place. */
+/** Organisation kinds that may issue passes. Source: FLOW-PASS (基层党委); work committees act in the same role. */
 const issuingKinds = ['GRASSROOTS_COMMITTEE', 'WORK_COMMITTEE']
 
-/** Makes a key for a committee; it signs from now on. @throws DomainError KIND_NOT_APPLICABLE, ID_TAKEN */
+/**
+ * Generates a committee's new signing key, effective immediately.
+ * @throws DomainError KIND_NOT_APPLICABLE, ID_TAKEN
+ */
 export async function addKey(ctx: Context, secrets: Secrets, committee: Node, keyId: string): Promise<void> {
   if (!issuingKinds.includes(committee.kind)) {
     throw domainError(
@@ -60,7 +63,7 @@ export async function addKey(ctx: Context, secrets: Secrets, committee: Node, ke
     name: '',
     area: committee.county,
     key: { kty: 'EC', crv: 'P-256', x, y },
-    // A minute back: a clock that is slow by a little must not find the first pass older than its key.
+    // Backdated by a minute, so that clock skew cannot make the first pass look older than its key.
     from: new Date(ctx.now.getTime() - 60_000).toISOString(),
     until: `${addMonths(dayOf(ctx.now), count('FLOW-KEY-VALID', 'months', nationalDefault))}T00:00:00+08:00`,
   })
@@ -68,7 +71,10 @@ export async function addKey(ctx: Context, secrets: Secrets, committee: Node, ke
   ctx.after(trustChanged)
 }
 
-/** The key that signs for a committee now. @throws DomainError ISSUER_KEY_NEEDED */
+/**
+ * Returns a committee's current signing key.
+ * @throws DomainError ISSUER_KEY_NEEDED
+ */
 export async function signerOf(ctx: Context, secrets: Secrets, committee: Pick<Node, 'county' | 'id' | 'name'>): Promise<Signer> {
   const trusted = await trustedKeys(ctx, purposes.ISSUER, sql`k.holder_id = ${committee.id}`)
   const kid = trusted.find((each) => standingAt(each, ctx.now) === 'TRUSTED')?.kid ?? ''
@@ -89,7 +95,10 @@ export async function signerOf(ctx: Context, secrets: Secrets, committee: Pick<N
 
 type Withdrawal = BodyOf<typeof contract.withdrawKey>
 
-/** What it signed from this moment on is refused. @throws DomainError NOT_FOUND, DATES_DISAGREE, WRONG_STATE for the root that signs now */
+/**
+ * Withdraws a key. Signatures made from `since` onwards are rejected.
+ * @throws DomainError NOT_FOUND, DATES_DISAGREE, WRONG_STATE for the root key in use
+ */
 export async function withdrawKey(
   ctx: Context,
   { certifiers }: Secrets,
@@ -111,11 +120,11 @@ export async function withdrawKey(
   ctx.after(trustChanged)
 }
 
-/** SQL: is it a key that this organisation looks after? Provinces trust each other: their keys are the highest organisation's. */
+/** SQL condition: this organisation manages the key. Only the top organisation manages root and partner keys. */
 const heldBelow = (node: Node, purpose: Key['purpose']) =>
   purpose === 'ISSUER' ? sql`k.holder_id in (${livingWithin(node.path)})` : sql`${node.parentId === null}`
 
-/** The ledger as this organisation sees it: keys of the issuers below it; at the province its own roots and its partners too. */
+/** Lists the issuer keys in this subtree. For the province, also lists root and partner keys. */
 export async function listKeys(ctx: Context, node: Node): Promise<{ items: Key[] }> {
   const wanted = (['ROOT', 'PARTNER', 'ISSUER'] as const).map(async (purpose) =>
     (await trustedKeys(ctx, purposes[purpose], sql`${heldBelow(node, purpose)}`)).map((key) => ({ ...key, purpose })),

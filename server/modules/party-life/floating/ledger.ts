@@ -1,4 +1,4 @@
-/** 流动党员年度台账: the same for the member, home and host, computed from what is on record. */
+/** A floating member's yearly ledger (流动党员年度台账), calculated from the records and shared by member, home and host. */
 import type { z } from 'zod'
 import type * as contract from '#contract/party-life/participations'
 import { kindsHeldAt } from '#contract/party-life/meetings'
@@ -12,10 +12,10 @@ import { happened, type Stored } from './rows.ts'
 type Ledger = z.output<typeof contract.YearLedger>
 type Credit = z.output<typeof contract.Credit>
 
-/** Kinds every member takes part in; a committee meets by itself. */
+/** Gathering kinds that every member attends, which excludes committee meetings. */
 const ofMembers: readonly string[] = kindsHeldAt({ aboveBranches: false }).filter((kind) => gatheringKinds[kind].people !== 'COMMITTEE')
 
-/** How the member stands to the duties of the home branch whose period touches these days. */
+/** Calculates the member's credit for each home branch duty whose period overlaps the date range. */
 export async function creditsBetween(
   ctx: Context,
   { county, id, homeId, endedOn }: Stored,
@@ -85,7 +85,7 @@ export async function ledgerOf(ctx: Context, stored: Stored, year: number): Prom
   }
 }
 
-/** The yearly report with what is on record filled in, to go on writing from. */
+/** Builds a draft of the member's yearly report, prefilled from the records. */
 function draftOf({
   year,
   hostName,
@@ -116,7 +116,10 @@ function draftOf({
   ].join('')
 }
 
-/** The host's opinion, once a year; written again it is replaced until the year has passed. @throws DomainError INVALID for a year to come */
+/**
+ * Creates or replaces the host's opinion of the member for a year.
+ * @throws DomainError INVALID for a future year
+ */
 export async function putOpinion(ctx: Context, stored: Stored, year: number, text: string): Promise<void> {
   if (year > Number(dayOf(ctx.now).slice(0, 4))) {
     throw new DomainError('INVALID', { fields: [{ path: 'params.year', message: '这一年还没有到 / that year has not come yet' }] })

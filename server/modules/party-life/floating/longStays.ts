@@ -6,17 +6,17 @@ interface Settled {
   memberId: string
   name: string
   homeId: string
-  /** Null in another province. */
+  /** Null if the member is in another province. */
   hostId: string | null
   areaCode: string
   cameOn: string
-  /** The day from which it is due. */
+  /** The date from which the transfer is due. */
   since: string
-  /** The branch has been in touch since. */
+  /** True if the branch has contacted the member since that date. */
   isTalkedOver: boolean
 }
 
-/** This member, and those of this branch. */
+/** Lists the long stays of the given member and of the given branch's members. */
 export const listSettled = (ctx: Context, memberId: string | null, branch: Node | undefined): Promise<Settled[]> =>
   ctx.query(sql<Settled>`
     select member_id, name, organisation_id as "homeId", host_id, area_code,

@@ -1,4 +1,4 @@
-/** One month of a floating member: what home and host do and what is open to guests, together; two at the same time are settled by rule. */
+/** A floating member's monthly calendar of home, host and open gatherings, with advice when two overlap. */
 import type { z } from 'zod'
 import type * as contract from '#contract/party-life/participations'
 import { listMine } from '#modules/party-life/meetings'
@@ -12,7 +12,7 @@ import type { Stored } from './rows.ts'
 type Item = z.output<typeof contract.MonthItem>
 
 const mostItems = 200
-/** A gathering without a planned end is taken for so long. */
+/** Assumed duration of a gathering that has no planned end. */
 const usualMilliseconds = 2 * 3_600_000
 
 const from = ({ plannedStart }: Item) => Date.parse(plannedStart)
@@ -58,7 +58,10 @@ export async function monthOf(
   }
 }
 
-/** A meeting of all members may take a vote, and votes are cast at home; anything else is taken part in where one is. */
+/**
+ * Advises which of two overlapping gatherings to attend. A general meeting at home wins, because the member votes there. Otherwise the host
+ * wins.
+ */
 function overlapOf(item: Item, all: readonly Item[], when: RuleContext): Item['overlap'] {
   if (item.side === 'OPEN') return null
   const other = all.find((each) => each.side !== item.side && each.side !== 'OPEN' && meets(each, item))
@@ -69,7 +72,7 @@ function overlapOf(item: Item, all: readonly Item[], when: RuleContext): Item['o
   return { gatheringId: other.gatheringId, rather: votes ? 'HOME' : 'HOST', ruleId, sentence }
 }
 
-/** Gatherings of the month open to guests, in the prefecture where the member is. */
+/** Lists the month's gatherings that are open to guests in the member's current prefecture. */
 async function openItems(ctx: Context, stored: Stored | undefined, month: string): Promise<Item[]> {
   const area = stored?.hostCounty ?? stored?.areaCode
   if (area === undefined) return []

@@ -1,7 +1,4 @@
-/**
- * Who hears of what somebody else has done: the member, those who look after them at home, and the host. Whoever has to act next is asked to
- * by `pendingSteps.ts`.
- */
+/** Notifies the member, the home branch and the host of completed steps. Requests for the next step are sent by `pendingSteps.ts`. */
 import { cut } from '#contract/characters'
 import { namesOf } from '#modules/directory/organisations'
 import { accountsOf, type Context, holdersOf, notify, type LocalizedText } from '#platform'
@@ -12,16 +9,16 @@ import { hrefOf } from './pendingSteps.ts'
 type Reader = 'MEMBER' | 'HOME' | 'HOST'
 interface About {
   name: string
-  /** The branch at home, and where the member takes part from this step on, or did until then. */
+  /** Names of the home branch and of the host that the member joins or leaves with this step. */
   home: string
   host: string
-  /** What was written with the step. */
+  /** The note entered with the step. */
   note: string
 }
 interface Words {
   title: LocalizedText
   body: LocalizedText
-  /** Why they are told, where it is not the document for all of it. */
+  /** Overrides the default explanation of why the recipient is notified. */
   because?: LocalizedText
 }
 const say = (title: [string, string], body: [string, string]): Words => ({
@@ -29,7 +26,7 @@ const say = (title: [string, string], body: [string, string]): Words => ({
   body: { zh: body[0], en: body[1] },
 })
 
-/** What the committee decided on the pass, with its reason. */
+/** Builds the member's message for a committee decision on the pass, including the reason. */
 const passIs = (zh: string, en: string) => ({
   MEMBER: ({ note }: About) =>
     say(
@@ -126,7 +123,7 @@ const because: Record<Reader, LocalizedText> = {
   HOST: { zh: `他在您这里参加组织生活。依据：${citationOf('FLOW-LIFE')}`, en: 'They took part in the life of your organisation.' },
 }
 
-/** Pages on which the member finds what a step has brought; their registration, where none is named. */
+/** The page that the member's notification links to. Other steps link to the registration. */
 const opens: Partial<Record<FloatAction, string>> = {
   ISSUE: '/pass',
   SUSPEND: '/pass',
@@ -135,7 +132,11 @@ const opens: Partial<Record<FloatAction, string>> = {
   ASSIGN: '/floating/month',
 }
 
-/** Tells everybody whom a step concerns. @param stored as it stood before @param hostId where it leads, or was taken from */
+/**
+ * Notifies the parties affected by a step.
+ * @param stored the registration before the step
+ * @param hostId the host that the member joins or leaves
+ */
 export async function tellStep(
   ctx: Context,
   stored: Stored,
@@ -150,9 +151,11 @@ export async function tellStep(
 }
 
 /**
- * Tells each side in its own words, but whoever did it; the member keeps the word of what they did themselves.
- * @param of the registration, and the host that hears of it @param once tells one notice of the kind from the others @param href for the member
- * @param nearest at home only the one who keeps contact, where there is one
+ * Sends each party its own message. Skips the caller, unless the caller is the member.
+ * @param hostId the host to notify
+ * @param once deduplication key within the notification kind
+ * @param href link for the member
+ * @param nearest at home, notify only the contact person if there is one
  */
 export async function notifyParties(
   ctx: Context,

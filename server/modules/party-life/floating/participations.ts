@@ -1,6 +1,6 @@
 /**
- * 参加记录: one row that member, home and host see alike, written when the host's record is confirmed. What the roster says is counted once,
- * however often it is told; a dispute and its answer stay beside the row.
+ * Participation records (参加记录), shared by member, home and host. One row is written per guest when the host confirms a gathering, even
+ * if the event is replayed. A dispute and its answer are stored in the same row.
  */
 import { randomUUID } from 'node:crypto'
 import type { z } from 'zod'
@@ -66,7 +66,7 @@ const newest = sql`order by p.on_day desc, p.id limit 500`
 const withinYear = (year: number | undefined) =>
   year === undefined ? sql`true` : sql`p.on_day between ${`${year}-01-01`} and ${`${year}-12-31`}`
 
-/** Those of this organisation and below, as home and as host; the same rows for both. */
+/** Lists the participations whose home or host is in this subtree. */
 export function listAt(ctx: Context, node: Node, query: QueryOf<typeof contract.listParticipations>): Promise<Participation[]> {
   const scope = new Scope(node.path)
   return read(
@@ -78,17 +78,17 @@ export function listAt(ctx: Context, node: Node, query: QueryOf<typeof contract.
   )
 }
 
-/** A member's, in one year. */
+/** Lists a member's participations in a year. */
 export const listOf = (ctx: Context, county: string, memberId: string, year: number): Promise<Participation[]> =>
   read(ctx, sql`p.county = ${county} and p.member_id = ${memberId} and ${withinYear(year)}`, newest)
 
-/** SQL: a new row of what a member took part in, as the host recorded it. */
+/** Builds the SQL that inserts a participation for this registration. */
 export const partOf = ({ county, id, memberId, name, homeId, path }: Stored, part: Readonly<Record<string, unknown>>) =>
   insert('floating.participation', { county, id: randomUUID(), registrationId: id, memberId, name, organisationId: homeId, path, ...part })
 
 /**
- * What the host's confirmed roster says of a member's part, written once. What a phone at the door brings later makes somebody who was missed
- * present, unless an answered dispute has settled it.
+ * Records a guest's participation from the host's confirmed roster, once. A late entry check changes the row to present, unless an answered
+ * dispute has decided it.
  */
 async function record(ctx: Context, guest: GuestThere, hostName: string, late: boolean): Promise<boolean> {
   const registrations = await select(
@@ -96,7 +96,7 @@ async function record(ctx: Context, guest: GuestThere, hostName: string, late: b
     sql`r.member_id = ${guest.memberId} and r.out_on <= ${guest.heldOn}`,
     sql`order by ${isOver}, r.out_on desc limit 20`,
   )
-  // What lies before the pass or after the absence is no part of it, whoever was let in.
+  // Attendance before the pass was issued or after the absence ended does not count, even if the guest was admitted.
   const registration = registrations.find((each) => isWithin(each, guest.heldOn))
   if (registration === undefined) return false
   const { county, memberId, homeId, path } = registration
@@ -124,8 +124,8 @@ async function record(ctx: Context, guest: GuestThere, hostName: string, late: b
 }
 
 /**
- * A guest who was admitted after the record had been confirmed: the roster is closed, what the three share is not. Home is outside the host's
- * scope, so the row is written by the projection, which sees both.
+ * Emits an event for a guest admitted after confirmation, when the roster is closed. The projection writes the participation, because the
+ * home branch is outside the host's scope.
  */
 export function recordLate(ctx: Context, { county, id: nodeId, path }: Node, gatheringId: string, memberId: string, name: string): void {
   ctx.emit({ type: lateGuest, county, nodeId, path, subjectId: gatheringId, data: { memberId, name, byName: ctx.account.name } })
@@ -149,7 +149,7 @@ async function lateAt(ctx: Context, { county, subjectId, data }: Event): Promise
   ]
 }
 
-/** Takes in what hosts confirmed: rows for guests, and the step from “assigned” to “takes part”. */
+/** Writes participations for the guests of confirmed gatherings, and moves registrations from ASSIGNED to PARTICIPATING. */
 export const followRecords: Projection = {
   name: 'floating.followRecords',
   listens: ['meetings.gathering.confirmed', amended, lateGuest, answered],
@@ -172,11 +172,11 @@ export const followRecords: Projection = {
       }
     }
   },
-  // Rows are facts once written, with disputes and answers on them: reading the same records again adds only what is missing.
+  // Rows hold disputes and answers, so a rebuild must not delete them. Replaying events only adds missing rows.
   async reset() {},
 }
 
-/** Only the one who was corrected: others may have been admitted after the roll was closed. */
+/** Applies an attendance amendment to the amended guest only, because other guests may have been admitted after the roster was closed. */
 async function rollCorrected(ctx: Context, event: Event): Promise<void> {
   const guest = (await guestsAt(ctx, event.county, event.subjectId)).find(({ memberId }) => memberId === event.data['of'])
   if (guest === undefined) return
@@ -201,9 +201,9 @@ async function tookPart(ctx: Context, { memberId, heldOn, path }: Pick<GuestTher
   }
 }
 
-/** A corrected row changes when the member last took part, and with it the clocks. */
+/** Updates the member's last participation date and deadlines after a correction. */
 async function corrected(ctx: Context, { county, data }: Event): Promise<void> {
-  // Events of earlier versions do not say which row it was.
+  // Events written by earlier versions have no participation id.
   const { participationId } = data
   if (typeof participationId !== 'string') return
   const row = await ctx.get(sql<{ id: string; memberId: string; heldOn: string; path: string; attendance: string }>`
@@ -223,7 +223,10 @@ interface Disputed extends Row {
   registrationId: string
 }
 
-/** The row that a dispute is about, locked. @throws DomainError NOT_FOUND */
+/**
+ * Loads and locks a participation for a dispute or its answer.
+ * @throws DomainError NOT_FOUND
+ */
 const disputed = (ctx: Context, id: string, mayRead: RawBuilder<unknown>): Promise<Disputed> =>
   ctx.get(sql<Disputed>`
     select ${columns}, p.county, p.path, p.registration_id from floating.participation p
@@ -231,7 +234,7 @@ const disputed = (ctx: Context, id: string, mayRead: RawBuilder<unknown>): Promi
 
 const homeOf = ({ homeId, county, path }: Disputed) => ({ id: homeId, county, path })
 
-/** Writes down what was said of a row, and tells those who read it. */
+/** Stores a dispute or its answer and notifies the parties. */
 async function change(
   ctx: Context,
   { id, county, homeId, memberId, hostId, registrationId }: Disputed,
@@ -243,7 +246,10 @@ async function change(
   await notifyParties(ctx, { id: registrationId, memberId, contactId: null, homeId, hostId }, words, { ...notice, once: id })
 }
 
-/** The member says that a row is wrong. The same words twice are one dispute; an answered one is not opened again. @throws DomainError NOT_FOUND, WRONG_STATE */
+/**
+ * Records the member's dispute of a participation. Idempotent. An answered dispute cannot be reopened.
+ * @throws DomainError NOT_FOUND, WRONG_STATE
+ */
 export async function dispute(ctx: Context, participationId: string, text: string): Promise<Participation> {
   const row = await disputed(ctx, participationId, sql`p.member_id = ${ctx.account.subjectId}`)
   if (row.outcome !== null) {
@@ -268,7 +274,10 @@ export async function dispute(ctx: Context, participationId: string, text: strin
   return readAgain(ctx, row)
 }
 
-/** The host answers; corrected or not, the dispute stays with its answer. @throws DomainError NOT_FOUND, WRONG_STATE */
+/**
+ * Records the host's answer. The dispute and answer are kept whether or not the attendance is corrected.
+ * @throws DomainError NOT_FOUND, WRONG_STATE
+ */
 export async function answer(
   ctx: Context,
   node: Node,

@@ -1,6 +1,6 @@
 /**
- * Who the caller is to a registration: home, its committee, host, or the member; whose part each operation is, and who leaves it to another person.
- * The platform keeps both (`handleGuarded`).
+ * Determines the caller's side in a registration (home, home committee, host or member) and who is excluded by separation of duties. The
+ * platform enforces both in `handleGuarded`.
  */
 import type { Side } from '#contract/operation'
 import type { takeStep } from '#contract/party-life/floating'
@@ -12,7 +12,7 @@ import { type Entry, isOver, select, type Stored, type RegistrationDetail } from
 
 const within = (node: Node, path: string | null) => path !== null && new Scope(node.path).contains(path)
 
-/** On which sides somebody at this organisation stands; both, where home and host are below it. */
+/** Returns the sides that the caller has at this organisation. A common superior of home and host has both. */
 export function sidesAt(ctx: Context, node: Node, { path, hostPath, branchPath }: Stored): FloatSide[] {
   const { post } = ctx.caller
   const sides: FloatSide[] = []
@@ -24,16 +24,19 @@ export function sidesAt(ctx: Context, node: Node, { path, hostPath, branchPath }
   return sides
 }
 
-/** Does a letter of the branch do, without a pass? */
+/** Returns whether the absence is short enough for a letter of membership instead of a pass. */
 export const isShort = (stored: Stored): boolean => departureAdvice(stored, stored.county).advice === 'CERTIFICATE'
 
-/** Who does not take this step, since it is about themselves or what they registered: by their records, and by their accounts. */
+/** Returns the people who may not take a step: the member (by subject id) and the officers who registered the absence (by account id). */
 const handsIn = ({ memberId, hands }: Stored, action: FloatAction): { subjects: string[]; accounts: string[] } => ({
   subjects: isAnothers(action) ? [memberId] : [],
   accounts: floatSteps[action].notRegistrar === true ? hands : [],
 })
 
-/** Steps somebody at this organisation may take. @returns whether the pass is issued by another person, too */
+/**
+ * Lists the steps that the caller may take at this organisation.
+ * @returns the steps, and `ownHand`, which is true if another person must issue the pass
+ */
 export function mayAt(ctx: Context, node: Node, stored: Stored): Pick<RegistrationDetail, 'may' | 'ownHand'> {
   if (ctx.caller.post?.role === 'ORG_DEPARTMENT') return { may: [], ownHand: false }
   const { id, subjectId } = ctx.account
@@ -56,7 +59,7 @@ export function seenFrom(ctx: Context, node: Node, stored: Stored, whole: Regist
   return { ...whole, entries, note: '', advice: [], toTry: [] }
 }
 
-/** A registration to which this organisation is a party, optionally locked. */
+/** Finds a registration whose home or host is in this subtree, and optionally locks it. */
 export async function findAt(ctx: Context, node: Node, id: string, lock = false): Promise<Stored | undefined> {
   const scope = new Scope(node.path)
   const [stored] = await select(
@@ -68,14 +71,17 @@ export async function findAt(ctx: Context, node: Node, id: string, lock = false)
   return stored
 }
 
-/** The same. @throws DomainError NOT_FOUND */
+/**
+ * Like `findAt`, but throws if there is none.
+ * @throws DomainError NOT_FOUND
+ */
 export async function registrationAt(ctx: Context, node: Node, id: string, lock = false): Promise<Stored> {
   const stored = await findAt(ctx, node, id, lock)
   if (stored === undefined) throw new DomainError('NOT_FOUND')
   return stored
 }
 
-/** The member's own open registration, or the last one. */
+/** Finds the caller's open registration, or else their latest one. */
 export async function ownRegistration(ctx: Context, lock = false): Promise<Stored | undefined> {
   const { subjectId } = ctx.account
   if (subjectId === null) return undefined
@@ -83,7 +89,7 @@ export async function ownRegistration(ctx: Context, lock = false): Promise<Store
   return stored
 }
 
-/** Has the caller a registration that is open? */
+/** Returns whether the caller has an open registration. */
 export async function isRegisteredOut(ctx: Context): Promise<boolean> {
   const { subjectId } = ctx.account
   if (subjectId === null) return false
@@ -101,7 +107,7 @@ interface OfParticipation {
   params: { participationId: string }
 }
 
-/** Where the caller stands to a registration: on both sides, where home and host are below the caller; none, when the registration is not theirs. */
+/** Guard that resolves the caller's sides in a registration: home, host, both or none. */
 export const standing = {
   async sides(ctx: Context, { node, params }: OfRegistration): Promise<Side[]> {
     const stored = await findAt(ctx, node, params.registrationId)
@@ -109,7 +115,7 @@ export const standing = {
   },
 }
 
-/** A registration that is not there yet begins at home. */
+/** Guard for creating or updating a registration. For a new one, the caller is the home side. */
 export const registering = {
   async sides(ctx: Context, call: OfRegistration): Promise<Side[]> {
     const here = await standing.sides(ctx, call)
@@ -117,7 +123,7 @@ export const registering = {
   },
 }
 
-/** Most steps take another person than the member. */
+/** Guard for steps. Most steps cannot be taken by the member concerned. */
 export const stepping = {
   ...standing,
   async hands(ctx: Context, { node, params, body }: Call<typeof takeStep>): Promise<Contributors> {
@@ -127,7 +133,7 @@ export const stepping = {
   },
 }
 
-/** The host's opinion on a member is another's. */
+/** Guard for the host's opinion. Members cannot write their own. */
 export const opining = {
   ...standing,
   async hands(ctx: Context, { node, params }: OfRegistration): Promise<Contributors> {
@@ -136,7 +142,7 @@ export const opining = {
   },
 }
 
-/** The host answers a dispute; for a host outside the province home does. */
+/** Guard for answering a dispute. The host answers, or the home branch if the host is in another province. */
 export const answering = {
   async sides(ctx: Context, { node, params }: OfParticipation): Promise<Side[]> {
     const scope = new Scope(node.path)

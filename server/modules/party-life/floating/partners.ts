@@ -1,4 +1,4 @@
-/** Other provinces whose signature counts: their passes are good here, and what their hosts recorded is taken in. */
+/** Partner provinces. Their passes are valid here, and their participation files can be imported. */
 import * as contract from '#contract/party-life/passes'
 import type { BodyOf } from '#contract/operation'
 import { calculateJwkThumbprint } from 'jose'
@@ -16,8 +16,8 @@ import {
 import { purposes, trustChanged } from './trust.ts'
 
 /**
- * Registers a province by its root key, once another person agrees.
- * @throws DomainError KIND_NOT_APPLICABLE below the province, KEY_MALFORMED, INVALID for this province itself, AGREEMENT_NEEDED
+ * Registers a partner province by its root key. A new key needs a second person's approval.
+ * @throws DomainError KIND_NOT_APPLICABLE below province level, KEY_MALFORMED, INVALID for our own province, AGREEMENT_NEEDED
  */
 export async function putPartner(
   ctx: Context,

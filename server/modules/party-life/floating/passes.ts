@@ -10,13 +10,13 @@ import { signerOf } from './keys.ts'
 import { ownRegistration, registrationAt } from './parties.ts'
 import { happened, type Stored } from './rows.ts'
 
-/** A number that nobody guesses, to be read out at a door or a counter. */
+/** Generates a random, hard-to-guess number that can be read aloud at a door or counter. */
 export const numberOf = (county: string) =>
   `${county}-${String(randomInt(10_000)).padStart(4, '0')}-${String(randomInt(10_000)).padStart(4, '0')}`
 
 /**
- * Issues a pass by the committee's key; the one before ends.
- * @returns its last day
+ * Issues a pass and closes the previous one. The committee must have a signing key.
+ * @returns the last day of validity
  * @throws DomainError ENDED, ISSUER_KEY_NEEDED
  */
 export async function issue(
@@ -37,14 +37,14 @@ export async function issue(
   return validUntil
 }
 
-/** Taking the member in, the host signs the pass with the home committee. */
+/** Records the host as co-signer of the pass when the member reports in. */
 export const coSign = (ctx: Context, { county, id }: Stored, host: Node, on: string): Promise<unknown> =>
   ctx.query(sql`
     update floating.pass set co_signed_id = ${host.id}, co_signed_on = ${on} where county = ${county} and registration_id = ${id} and state = 'ACTIVE'`)
 
 /**
- * What becomes of the pass and of its copies by a step. Copies out there are refused from the next list on.
- * @param note the reason, where it is a decision on the pass itself
+ * Applies a step's effect to the pass and its copies. Verifiers see the change with the next status list.
+ * @param note stored as the reason if the home committee takes the step
  */
 export async function settlePass(
   ctx: Context,
@@ -54,7 +54,7 @@ export async function settlePass(
 ): Promise<void> {
   if (pass === null) return
   const decides = side === 'HOME_COMMITTEE'
-  // Whoever is found again has the pass back, unless its committee had suspended it.
+  // Finding a lost member resumes the pass, unless the committee itself suspended it.
   const mayWake =
     decides || pass !== 'ACTIVE'
       ? sql`true`
@@ -82,7 +82,10 @@ const notNow = () =>
     'There is no pass that can be used now; ask your branch.',
   )
 
-/** Binds the member's own pass to the phone that holds this key; the copy on the phone before ends. @throws DomainError WRONG_STATE, ID_TAKEN */
+/**
+ * Binds the caller's pass to the phone that holds this key, and revokes the previous phone copy.
+ * @throws DomainError WRONG_STATE, ID_TAKEN
+ */
 export async function bindMine(
   ctx: Context,
   secrets: Secrets,
@@ -104,7 +107,10 @@ export async function bindMine(
   return copy
 }
 
-/** A copy on paper, for those without a phone. @throws DomainError WRONG_STATE */
+/**
+ * Creates a paper copy for a member without a phone.
+ * @throws DomainError WRONG_STATE
+ */
 export async function printCopy(ctx: Context, secrets: Secrets, node: Node, registrationId: string, copyId: string, origin: string) {
   const registration = await registrationAt(ctx, node, registrationId, true)
   const pass = await heldBy(ctx, registration.county, registration.id)

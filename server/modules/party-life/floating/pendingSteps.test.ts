@@ -1,4 +1,7 @@
-/** Given somebody who leaves: whoever has to act next is told and finds it on their first page, and it goes when it is done. */
+/**
+ * Tests that the officer responsible for a registration's next step gets a notification and a task, and that both disappear once it is
+ * done.
+ */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import type { BodyIn } from '#contract/operation'
@@ -44,7 +47,7 @@ beforeEach(async () => {
   story = await openStory(testApp)
 })
 
-/** What somebody is asked to do, by their inbox and by their first page. */
+/** Returns a person's notifications and pending steps for a registration. */
 async function askedOf(person: Person, registrationId: string): Promise<{ told: string[]; turns: string[] }> {
   await testApp.catchUp()
   const { items: notices } = await person.call(listNotifications)
@@ -56,7 +59,10 @@ async function askedOf(person: Person, registrationId: string): Promise<{ told: 
 }
 const nothing = { told: [], turns: [] }
 
-/** A gathering ahead that people have been told of. @returns its id */
+/**
+ * Plans a future gathering and sends its notice.
+ * @returns the gathering id
+ */
 async function toldAhead(secretary: Person, organisationId: string, days: number): Promise<string> {
   const params = { organisationId, gatheringId: randomUUID() }
   const body = {
@@ -70,8 +76,7 @@ async function toldAhead(secretary: Person, organisationId: string, days: number
   return params.gatheringId
 }
 
-// Was: of two who had the same place before them, whoever published last wrote over the other, and neither heard of it.
-test('a host place that somebody else has changed since is not written over', async () => {
+test('updating a host place with a stale version is rejected', async () => {
   const params = { organisationId: testApp.node('乙镇党委').id }
   const [one, other] = [await testApp.signIn('COMMITTEE_ADMIN', '乙镇党委'), await testApp.signIn('COMMITTEE_ADMIN', '乙镇党委')]
   const first = { address: '街上1号', hours: '每天', takesIn: true }
@@ -83,15 +88,14 @@ test('a host place that somebody else has changed since is not written over', as
   expect(await other.refusal(putHostPlace, late)).toMatchObject({ code: 'STALE_VERSION' })
 })
 
-// Was: the committee that alone issues passes, and the host that has to find a branch, never learned that anybody waited.
-test('registered, issued, reported in, assigned: each hand-over is felt by whoever is next', async () => {
+test('each step from registration to assignment notifies the next responsible officer', async () => {
   const { member, memberId, committee, secretary, hostBranch, branch, home } = story
   const registrationId = randomUUID()
   const { memberId: _memberId, ...body } = departure(memberId, { outOn: ago(3) })
   await member.call(registerMyself, { params: { registrationId }, body })
   expect(await askedOf(committee, registrationId)).toEqual({ told: ['floating.toIssue'], turns: ['ISSUE'] })
   expect((await askedOf(secretary, registrationId)).turns).toEqual(['NAME_CONTACT'])
-  // Was: “every look at your data is on record”, and nobody's look at where somebody works was.
+  // Reading a registration must appear in the member's access log.
   await secretary.call(getRegistration, { params: { organisationId: home, registrationId } })
   expect((await member.call(listWhoLooked)).items.map(({ operation }) => operation)).toContain('floating.getRegistration')
 
@@ -115,7 +119,6 @@ test('registered, issued, reported in, assigned: each hand-over is felt by whoev
   expect((await secretary.call(getRegistration, { params: { organisationId: home, registrationId } })).branchId).toBe(branch)
 })
 
-// Was: “your branch writes a letter”, and nobody was asked to; printed, it had no number and no days, and never reached the phone.
 test('for a short absence the branch writes a letter, and the member has it on the phone', async () => {
   const { member, memberId, committee, secretary, home } = story
   const write = async (registrationId: string) => {
@@ -128,7 +131,7 @@ test('for a short absence the branch writes a letter, and the member has it on t
   expect(await askedOf(committee, registrationId)).toEqual(nothing)
   expect((await askedOf(secretary, registrationId)).turns).toEqual(['CERTIFY', 'NAME_CONTACT'])
   expect(await member.refusal(getMyLetter)).toMatchObject({ status: 404 })
-  // Was: “get in touch by June” for a trip that ends in February.
+  // Deadlines that fall after the expected return are not shown.
   const { registration } = await member.call(getMyFloating)
   expect(registration?.clocks.map(({ ruleId }) => ruleId)).toEqual(['FLOW-RETURN'])
 
@@ -141,9 +144,7 @@ test('for a short absence the branch writes a letter, and the member has it on t
   expect(await write(await registered(story, other)), 'that takes a pass').toMatchObject({ status: 409 })
 })
 
-// Was: the secretary was asked for a letter, and could not write it before the day of departure; and the member put another place and no day of return into
-// it, under the number the branch had given.
-test('a letter is taken along, and is good for the absence it was written for', async () => {
+test('a letter can be written before departure, and becomes invalid if the absence dates change', async () => {
   const { member, memberId, secretary, home } = story
   const [registrationId, outOn] = [randomUUID(), addDays(today, 3)]
   const { memberId: _memberId, ...body } = departure(memberId, { outOn, expectedBackOn: addDays(today, 20) })
@@ -159,8 +160,7 @@ test('a letter is taken along, and is good for the absence it was written for', 
   expect((await askedOf(secretary, registrationId)).turns).toContain('CERTIFY')
 })
 
-// Was: lost and found elsewhere, they had a letter for that place which nobody had written; and at a door an expelled member was asked for “the new one”.
-test('a letter is good no more once contact was lost, or the absence is over', async () => {
+test('a letter becomes invalid when contact is lost or the absence ends', async () => {
   const { memberId, secretary, hostBranch, home, branch } = story
   const registrationId = await registered(story, memberId, { outOn: today, expectedBackOn: addDays(today, 20) })
   const params = { organisationId: home, registrationId }
@@ -183,9 +183,7 @@ test('a letter is good no more once contact was lost, or the absence is over', a
   expect(check.sentence.zh).toContain('向家乡支部核实')
 })
 
-// Was: after a member with a letter had been transferred, the next letter had the number of the last; and whoever had been expelled, or was back, still
-// took away a letter that says “is a member of the party”.
-test('no two letters of a branch have one number, and none outlives the absence or the membership', async () => {
+test('letter numbers are unique per branch, and a letter ends with the absence or the membership', async () => {
   const { secretary, committee, home } = story
   const [first = '', second = '', third = '', fourth = ''] = await testApp.addMembers('甲村党支部', 4)
   const write = async (memberId: string) => {
@@ -202,10 +200,10 @@ test('no two letters of a branch have one number, and none outlives the absence 
   }
   await committee.call(transferMember, moved)
   await testApp.catchUp()
-  // Was: it went along, and stood under the name of the new branch, which gives the same number to somebody else.
+  // A letter does not follow a transfer, because the new branch has its own numbering.
   const gone = await testApp.signIn('MEMBER', '乙村党支部', { memberId: first })
   expect((await gone.ask(getMyLetter)).status, 'the letter of the branch before').toBe(404)
-  // Was: the phone went on offering it, and then found nothing.
+  // The app must stop offering the letter too.
   const offers = async (person: Person) => (await person.call(getMyFloating)).registration?.hasLetter
   expect(await offers(gone)).toBe(false)
   expect(await offers(await testApp.signIn('MEMBER', '甲村党支部', { memberId: second }))).toBe(true)
@@ -227,8 +225,7 @@ test('no two letters of a branch have one number, and none outlives the absence 
   expect(await printed(third, back.registrationId), 'back').toEqual([404, 404])
 })
 
-// Was: nobody heard that the day of return had gone by, and a long silence was shown to nobody.
-test('days that have gone by wait for the home branch until it has been in touch', async () => {
+test('overdue deadlines stay pending for the home branch until it contacts the member', async () => {
   const { memberId, secretary, home } = story
   const [contactId = ''] = await testApp.addMembers('甲村党支部', 1)
   const registrationId = await registered(story, memberId, { outOn: ago(300), expectedBackOn: ago(20), contactId })
@@ -240,45 +237,40 @@ test('days that have gone by wait for the home branch until it has been in touch
   expect(await askedOf(secretary, registrationId)).toEqual(nothing)
 })
 
-// Was: assigned while they had no account, they were called to gatherings that they could not open, for ever.
-test.each(['a post', 'signing in'] as const)(
-  'whoever gets an account by %s after the host has placed them finds its gatherings',
-  async (way) => {
-    const { secretary, home, host, branch, hostCommittee } = story
-    const memberId = randomUUID()
-    const phone = way === 'signing in' ? '19988887778' : '19988887777'
-    const name = way === 'signing in' ? '张绍华' : '张绍明'
-    await secretary.call(putMember, { params: { organisationId: home, memberId }, body: memberBody({ name, phone }) })
-    const registrationId = await registered(story, memberId)
-    await issued(testApp, story, registrationId)
-    const { pass } = await secretary.call(getRegistration, { params: { organisationId: home, registrationId } })
-    await hostCommittee.call(takeIn, {
-      params: { organisationId: host, stepId: randomUUID() },
-      body: { presented: pass?.number ?? '', on: ago(20) },
-    })
-    await assigned(story, registrationId)
-    const guard = await testApp.signIn('SECURITY_ADMIN', '省委')
-    const ways = {
-      'a post': () =>
-        guard.call(grantPost, {
-          params: { organisationId: home, postId: randomUUID() },
-          body: { name, phone, role: 'MEMBER', from: today, until: null },
-        }),
-      'signing in': async () => {
-        await testApp.stranger.call(requestCode, { body: { phone } })
-        const sent = () => /\d{6}/.exec(testApp.messages.findLast((message) => message.phone === phone)?.text ?? '')?.[0]
-        await expect.poll(sent).toBeDefined()
-        await testApp.stranger.call(signIn, { body: { phone, code: sent(), deviceId: randomUUID() } })
-      },
-    }
-    await ways[way]()
-    const { items } = await guard.call(listPosts, { params: { organisationId: branch }, query: { limit: 50 } })
-    expect(items.filter(({ personName }) => personName === name).map(({ role }) => role)).toEqual(['GUEST'])
-  },
-)
+test.each(['a post', 'signing in'] as const)('a member who gets an account by %s after assignment receives a guest post', async (way) => {
+  const { secretary, home, host, branch, hostCommittee } = story
+  const memberId = randomUUID()
+  const phone = way === 'signing in' ? '19988887778' : '19988887777'
+  const name = way === 'signing in' ? '张绍华' : '张绍明'
+  await secretary.call(putMember, { params: { organisationId: home, memberId }, body: memberBody({ name, phone }) })
+  const registrationId = await registered(story, memberId)
+  await issued(testApp, story, registrationId)
+  const { pass } = await secretary.call(getRegistration, { params: { organisationId: home, registrationId } })
+  await hostCommittee.call(takeIn, {
+    params: { organisationId: host, stepId: randomUUID() },
+    body: { presented: pass?.number ?? '', on: ago(20) },
+  })
+  await assigned(story, registrationId)
+  const guard = await testApp.signIn('SECURITY_ADMIN', '省委')
+  const ways = {
+    'a post': () =>
+      guard.call(grantPost, {
+        params: { organisationId: home, postId: randomUUID() },
+        body: { name, phone, role: 'MEMBER', from: today, until: null },
+      }),
+    'signing in': async () => {
+      await testApp.stranger.call(requestCode, { body: { phone } })
+      const sent = () => /\d{6}/.exec(testApp.messages.findLast((message) => message.phone === phone)?.text ?? '')?.[0]
+      await expect.poll(sent).toBeDefined()
+      await testApp.stranger.call(signIn, { body: { phone, code: sent(), deviceId: randomUUID() } })
+    },
+  }
+  await ways[way]()
+  const { items } = await guard.call(listPosts, { params: { organisationId: branch }, query: { limit: 50 } })
+  expect(items.filter(({ personName }) => personName === name).map(({ role }) => role)).toEqual(['GUEST'])
+})
 
-// Was: a guest placed after the notice was on no list until the day, and never told; at home they were still expected.
-test('who is placed joins what people were told of already, and is excused at home', async () => {
+test('an assigned member is added to gatherings the host has already announced, and is excused at home', async () => {
   const { member, memberId, secretary, home, hostBranch, branch } = story
   const [there, here] = [await toldAhead(hostBranch, branch, 5), await toldAhead(secretary, home, 6)]
   await testApp.catchUp()
@@ -292,12 +284,11 @@ test('who is placed joins what people were told of already, and is excused at ho
   expect(await rowAt(hostBranch, branch, there)).toMatchObject({ capacity: 'FLOW_IN', state: 'EXPECTED' })
   expect(await rowAt(secretary, home, here)).toMatchObject({ state: 'EXCUSED_LONG_TERM', leaveReason: 'FLOATING' })
   const notice = (await member.call(listNotifications)).items.find(({ href }) => href.endsWith(there))
-  // Was: "您是丙村党支部的党员", which they are not.
+  // The notice must not call the guest a member of the host branch.
   expect(notice?.because.zh).toContain('已编入丙村党支部')
 })
 
-// Was: "实到 0 / 应到 12" for somebody excused at home who had taken part at the host all year.
-test('what one was excused from counts for nothing, what one did at the host counts', async () => {
+test('attendance totals exclude excused home gatherings and include host gatherings', async () => {
   const { member, memberId, hostCommittee, host, secretary, home } = story
   const [chair = ''] = await testApp.addMembers('甲村党支部', 2)
   const registrationId = await registered(story, memberId)
@@ -309,7 +300,7 @@ test('what one was excused from counts for nothing, what one did at the host cou
   for (const at of [story, atHome]) await confirmed(at, await begun(at))
   await testApp.catchUp()
   expect(await member.call(listMyGatherings)).toMatchObject({ present: 0, expected: 1 })
-  // Having moved on, one keeps what is on record there.
+  // Participation at a host stays visible after the member moves away.
   await hostCommittee.call(takeStep, {
     params: { organisationId: host, registrationId, stepId: randomUUID() },
     body: { action: 'MOVE', on: today, destination: { areaCode: '530111', fixed: false } },
@@ -318,8 +309,7 @@ test('what one was excused from counts for nothing, what one did at the host cou
   expect({ expected, at: elsewhere.map(({ hostName }) => hostName) }).toEqual({ expected: 1, at: ['丙村党支部'] })
 })
 
-// Was: told to nobody — a report to the branch, another day of return, a host that is left, and the return itself, after which home still excused them.
-test('what one side does the others hear of, and whoever is back is expected at home again', async () => {
+test("each party is notified of the others' steps, and a returned member is expected at home again", async () => {
   const { member, memberId, secretary, home, hostBranch } = story
   const registrationId = await registered(story, memberId, { outOn: ago(40) })
   await issued(testApp, story, registrationId)
@@ -347,8 +337,7 @@ test('what one side does the others hear of, and whoever is back is expected at 
   expect(roster.find((row) => row.memberId === memberId)).toMatchObject({ state: 'EXPECTED', leaveReason: null })
 })
 
-// Was: the branch of the host was told of a dispute and had no page for it on the phone, and nothing on the first one.
-test('a dispute waits for the host until it is answered', async () => {
+test('a dispute stays pending for the host until it is answered', async () => {
   const { member, memberId, hostBranch, branch } = story
   const registrationId = await registered(story, memberId)
   await issued(testApp, story, registrationId)
@@ -365,8 +354,7 @@ test('a dispute waits for the host until it is answered', async () => {
   expect((await askedOf(hostBranch, registrationId)).turns).toEqual([])
 })
 
-// Was: the clock ran by what the county had laid down, and the notice named the general document as its source.
-test('a clock that has run out names the document it runs by', async () => {
+test('an overdue reminder cites the local rule override that set the deadline', async () => {
   const source = '甲县组发〔2026〕9号'
   holdWordings([{ ruleId: 'FLOW-CONTACT', at: '532530', from: ago(400), params: { months: 1, min: 1 }, source, article: null }])
   await registered(story, story.memberId)

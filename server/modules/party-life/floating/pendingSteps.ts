@@ -1,6 +1,6 @@
 /**
- * 轮到谁: what the way of somebody away waits for, and who takes the next step. One table says it for the first page of whoever acts next, for the
- * list of tasks and for the notice that tells them; it is read from what is on record, so a turn ends when the step is taken, whoever took it.
+ * Pending steps of registrations (轮到谁) and the side responsible for each. One table drives the home page, the task list and
+ * notifications. Pending steps are derived from the records, so one disappears as soon as any officer completes it.
  */
 import type { z } from 'zod'
 import { type FloatTurn, floatTurns } from '#contract/party-life/floating'
@@ -22,40 +22,42 @@ import { addDays, citationOf, count, dayOf, nationalDefault } from '#rules'
 import type { Stored } from './rows.ts'
 
 type Turn = z.output<typeof FloatTurn>
-/** Whose turn it is: the branch at home, its committee, or the host. */
+/** The side responsible for a step. */
 type By = 'HOME' | 'HOME_COMMITTEE' | 'HOST'
 
 interface Kind {
   by: By
-  /** SQL over rows `r` of floating.registration; a dispute stands in another table. */
+  /** SQL condition on `r` (floating.registration). Absent for disputes, which are in another table. */
   when?: (today: string) => RawBuilder<boolean>
-  /** Who waits for what. */
+  /** Builds the title from the names of the waiting members. */
   title: (names: LocalizedText) => LocalizedText
-  /** The word on the button. */
+  /** Button label. */
   act: LocalizedText
-  /** Of the list on the console, to show all of them. */
+  /** Query string that filters the console list to these registrations. */
   filter?: string
-  /** It begins by what somebody else has just done, so whoever is next is told at once. The others have a day, and `jobs.ts` tells of it. */
+  /**
+   * Notification sent immediately, for steps triggered by another person's action. Steps triggered by a deadline are notified by `jobs.ts`.
+   */
   told?: { kind: string; may: 'issue:pass' | 'write:floating'; body: LocalizedText; ruleId: string }
 }
 
-/** What ends by a certain day is asked for so many days before. */
+/** Number of days before a deadline at which its step becomes pending. */
 const soonDays = 14
-/** So many people are named of each turn. */
+/** Maximum number of members listed per pending step. */
 const mostNamed = 20
 
-/** SQL: is somebody away, and is there contact with them? */
+/** SQL condition: the member is away and contact is not lost. */
 const inTouch = sql<boolean>`r.state in ('REGISTERED_OUT', 'PASS_ISSUED', 'REPORTED_IN', 'ASSIGNED', 'PARTICIPATING', 'MOVED')`
-/** SQL: short absences get a letter of the branch and no pass. */
+/** SQL condition: the absence is short, so it needs a letter of membership instead of a pass. */
 const isShort = () => sql<boolean>`
   coalesce(r.expected_back_on < r.out_on + make_interval(months => ${count('FLOW-CERTIFICATE', 'underMonths', nationalDefault)}), false)`
-/** SQL: has this clock run out by a day without a word since? Being in touch settles it for now. */
+/** SQL condition: the rule's deadline is on or before `by`, and the member has not been contacted since the deadline. */
 const unheard = (ruleId: string, by: string) => sql<boolean>`
   (${inTouch} and r.clocks ->> ${ruleId} <= ${by} and coalesce(r.last_contact_on::text, '') <= r.clocks ->> ${ruleId})`
 const yesterday = (today: string) => addDays(today, -1)
 const soon = (today: string) => addDays(today, soonDays)
 
-/** The whole way of an absence. */
+/** All steps that can be pending during an absence. */
 const kinds: Record<Turn['turn'], Kind> = {
   ISSUE: {
     by: 'HOME_COMMITTEE',
@@ -85,7 +87,7 @@ const kinds: Record<Turn['turn'], Kind> = {
   },
   RENEW: {
     by: 'HOME_COMMITTEE',
-    // A pass that was taken back is not renewed by itself.
+    // A revoked pass is not proposed for renewal.
     when: (today) => sql`(${inTouch} and r.clocks ->> 'FLOW-PASS-VALID' < ${soon(today)} and exists (select from floating.pass p
       where p.county = r.county and p.registration_id = r.id and p.valid_until = r.valid_until and p.state in ('ACTIVE', 'EXPIRED')))`,
     title: ({ zh, en }) => ({ zh: `${zh}的活动证快到期了`, en: `The pass ends soon: ${en}` }),
@@ -157,20 +159,24 @@ const kinds: Record<Turn['turn'], Kind> = {
 }
 
 /**
- * Members below who would have to look after themselves, since they lead the branch that is to act and nobody else there does. Each of them is up to the nearest
- * superior who has somebody; these are up to this one. Looked for from here down, no further than where somebody else can act or nobody is away.
+ * Lists floating members who are the only officer of the organisation that must act for them. They cannot act for themselves, so the
+ * nearest superior with another officer does; this returns the members for whom that is `node`. The search walks down the tree and stops
+ * where another officer exists or there are no registrations.
  */
 async function withoutAnother(ctx: Context, node: Node): Promise<{ memberId: string; placeId: string }[]> {
   const able = roleNames.filter((role) => holds(role, 'write:floating', true))
   const alone: { memberId: string; placeId: string }[] = []
-  /** SQL: is anybody registered out from there or taken in there, at any place inside it? */
+  /** SQL condition: the subtree of `o` is home or host of some registration. */
   const isConcerned = sql.join(
     [sql`r.path`, sql`r.host_path`, sql`r.branch_path`].map(
       (path) => sql`exists (select from floating.registration r where ${path} >= o.path and ${path} < left(o.path, -1) || '0')`,
     ),
     sql` or `,
   )
-  /** Places that have nobody, or one person alone, who then is the only one it can be about further down. */
+  /**
+   * Organisations still to search below, mapped to their only officer (if any). Further down, only that officer can still be escalated
+   * here.
+   */
   let passed = new Map<string, string | undefined>([[node.id, undefined]])
   while (passed.size > 0) {
     const below = await ctx.query(sql<{ id: string; parentId: string; people: string[]; isOut: boolean }>`
@@ -191,7 +197,7 @@ async function withoutAnother(ctx: Context, node: Node): Promise<{ memberId: str
   return alone
 }
 
-/** What waits for the caller, in the post they act in. */
+/** Lists the pending steps for the caller's current post. */
 export async function myTurns(ctx: Context): Promise<Turn[]> {
   const { post } = ctx.caller
   if (post === null || !holds(post.role, 'write:floating')) return []
@@ -199,7 +205,10 @@ export async function myTurns(ctx: Context): Promise<Turn[]> {
   const { id, subjectId } = ctx.account
   const alone = await withoutAnother(ctx, node)
   const scope = new Scope(node.path)
-  /** SQL: is it up to this place, and to another person than the member? Found by the paths at which it stands: mostly here alone. */
+  /**
+   * SQL condition: this organisation is responsible and the caller is not the member. Matches the exact path, or the subtree if some
+   * members are escalated here.
+   */
   const isOurs = (place: RawBuilder<unknown>, member: RawBuilder<unknown>, ...paths: RawBuilder<unknown>[]) => {
     const near = paths.map((path) => (alone.length === 0 ? sql`${path} = ${node.path}` : scope.covers(path)))
     return sql<boolean>`((${sql.join(near, sql` or `)}) and ${member} is distinct from ${subjectId} and (${place} = ${node.id} or (${member}, ${place}) in (
@@ -207,7 +216,7 @@ export async function myTurns(ctx: Context): Promise<Turn[]> {
   }
   const reach: Record<By, RawBuilder<boolean>> = {
     HOME: isOurs(sql`r.organisation_id`, sql`r.member_id`, sql`r.path`),
-    // Nobody issues a pass on what they registered, nor to themselves.
+    // An officer cannot issue a pass for themselves or for an absence they registered.
     HOME_COMMITTEE: holds(post.role, 'issue:pass')
       ? sql`(${scope.covers(sql`r.path`)} and not ${id} = any(r.hands) and r.member_id is distinct from ${subjectId})`
       : sql`false`,
@@ -221,7 +230,7 @@ export async function myTurns(ctx: Context): Promise<Turn[]> {
       concat_ws(' · ', nullif(r.place, ''), nullif(r.unit, '')) as place, count(*) over ()::int as count
       from floating.registration r where ${reach[by]} and ${when(today)} order by r.out_on desc, r.id limit ${mostNamed})`
   })
-  // For a host outside the province home answers.
+  // If the host is in another province, the home branch answers.
   const disputed = sql`(select 'ANSWER', p.registration_id, p.member_id, p.name, p.organisation_id, p.title, count(*) over ()::int
     from floating.participation p where ${isOurs(sql`coalesce(p.host_id, p.organisation_id)`, sql`p.member_id`, sql`p.path`, sql`p.host_path`)}
       and p.dispute is not null and p.outcome is null order by p.disputed_at limit ${mostNamed})`
@@ -241,7 +250,7 @@ export async function myTurns(ctx: Context): Promise<Turn[]> {
     const [first] = here
     if (first === undefined) return []
     const { by, title, act } = kinds[turn]
-    // Home knows where they belong, and is told where they are; for the others it is the other way round.
+    // The home branch is shown the destination. The other sides are also shown the name of the home branch.
     const people = here.map(({ id: registrationId, memberId, name, homeId, place }) => ({
       registrationId,
       memberId,
@@ -256,13 +265,14 @@ export async function myTurns(ctx: Context): Promise<Turn[]> {
   })
 }
 
-/** Where it is done on the console: the first who waits, beside the list of all. */
+/** Returns the console link for a pending step: the filtered list with the first registration selected. */
 function placeOf({ turn, side, count: all, people }: Turn): string {
   if (turn === 'ANSWER') return '/console/floating/participations?disputed=true'
   const { filter } = kinds[turn]
   return `/console/floating?side=${side}${filter === undefined || all === 1 ? '' : `&${filter}`}&id=${people[0]?.registrationId ?? ''}`
 }
 
+/** Returns the caller's pending steps as entries for the task list. */
 export const tasksOf = async (ctx: Context): Promise<Task[]> =>
   (await myTurns(ctx)).map((one) => {
     const { turn, title, act, people } = one
@@ -280,7 +290,7 @@ export const tasksOf = async (ctx: Context): Promise<Task[]> =>
     }
   })
 
-/** Tells whoever has to act next, and takes back what has been done. */
+/** Notifies the officers responsible for the next step, and retracts notifications for completed steps. */
 export async function tellTurns(ctx: Context, { county, id, memberId, name, homeId, hostId, hands }: Stored): Promise<void> {
   for (const { by, when, title, told } of Object.values(kinds)) {
     if (told === undefined || when === undefined) continue
@@ -310,5 +320,5 @@ export async function tellTurns(ctx: Context, { county, id, memberId, name, home
   }
 }
 
-/** Where what waits for somebody is done: a page of the phone, and the record on the console. */
+/** Returns the link for a registration's pending step. It opens a page on the phone, or the record on the console. */
 export const hrefOf = (side: 'OUT' | 'IN', registrationId: string): string => `/floating/turns?side=${side}&id=${registrationId}`

@@ -1,4 +1,4 @@
-/** What follows by itself: paths after a move, the axes of the member's file, and guests at the meetings of their host. */
+/** Keeps registrations, member files and gathering rosters consistent with each other and with the organisation tree. */
 import { cut } from '#contract/characters'
 import { type Axes, followAxes, memberOf } from '#modules/directory/members'
 import { type FloatingPeople, keepRostersOf } from '#modules/party-life/meetings'
@@ -11,7 +11,7 @@ import { recordStep } from './steps.ts'
 import { tellTurns } from './pendingSteps.ts'
 import { areaNames } from '#modules/directory/areas'
 
-/** Home, host and branch follow their organisations; the member's file follows the registration. */
+/** Updates registrations when organisations or members change, and updates the member's file when a registration changes. */
 export const followOthers: Projection = {
   name: 'floating.followOthers',
   listens: [
@@ -33,7 +33,7 @@ export const followOthers: Projection = {
       else await followMember(ctx, event)
     }
   },
-  // Both are brought to what the records say; reading the same events again changes nothing.
+  // Nothing to reset: the handlers read the current records, so replaying events changes nothing.
   async reset() {},
 }
 
@@ -46,7 +46,7 @@ const withPaths = [
   'floating.door_check',
 ] as const
 
-/** Guests go along when the branch that took them in is merged; when it is dissolved, their host has to find them another. */
+/** Moves guests to the successor of a merged organisation. If their branch is dissolved, the host must assign them again. */
 async function followEnd(ctx: Context, { nodeId, data }: Event): Promise<void> {
   const { into, intoPath } = data
   if (typeof into === 'string' && typeof intoPath === 'string') {
@@ -57,7 +57,7 @@ async function followEnd(ctx: Context, { nodeId, data }: Event): Promise<void> {
     )
     return
   }
-  // The host itself has ended: they look for another.
+  // If the host itself is dissolved, its guests must find a new host.
   const today = dayOf(ctx.now)
   for (const guest of await select(ctx, sql`r.host_id = ${nodeId} and not ${isOver}`)) {
     const step = { action: 'MOVE', on: today, side: 'HOST', note: '流入地党组织已经撤销' } as const
@@ -70,7 +70,7 @@ async function followEnd(ctx: Context, { nodeId, data }: Event): Promise<void> {
   }
 }
 
-/** A member of another branch than before: that branch looks after the registration now. Whoever has settled there is not away any more. */
+/** Moves the registration to the member's new home branch, or closes it if the member has settled there. */
 async function followMemberHome(ctx: Context, { county, subjectId, nodeId, path, data }: Event): Promise<void> {
   if (data.settles !== true) {
     await ctx.query(sql`
@@ -91,27 +91,30 @@ async function followMemberHome(ctx: Context, { county, subjectId, nodeId, path,
 }
 
 async function followMember(ctx: Context, { county, subjectId, nodeId, data }: Event): Promise<void> {
-  // A host that let them go could not see the clocks of the way on.
+  // Refresh the deadlines here, because a host that released the member could no longer see the registration.
   const stored = await keepClocks(ctx, { county, id: subjectId })
   const { areaCode, place, unit, state, lostSince, memberId } = stored
   const areas = await areaNames(ctx, [areaCode])
   const words = [areas.get(areaCode) ?? '', place, unit].filter((part) => part !== '').join(' ')
-  // They live elsewhere as long as they have not come back.
+  // The member counts as away until the registration is returned or closed.
   const axes: Axes =
     state !== 'RETURNED' && state !== 'CLOSED'
       ? { mobility: 'FLOW_OUT', destination: cut(words, 80), lostSince: state === 'LOST_CONTACT' ? lostSince : null }
       : { mobility: 'RESIDENT', destination: '', lostSince: state === 'CLOSED' ? lostSince : null }
   await followAxes(ctx, county, memberId, axes)
   await tellTurns(ctx, stored)
-  // Who is expected where changes for gatherings that people were told of already.
+  // Update the rosters of gatherings that were already announced.
   const branches = Array.isArray(data.branches) ? data.branches.map(String) : []
   for (const branchId of branches) await keepRostersOf(ctx, branchId, true)
   const action = data.action as FloatAction | undefined
-  // From the report at a host on they are expected at home no more, and once they have left it they are again.
+  // The member is excused at home after reporting in, and expected again after leaving the host.
   if (action === 'REPORT_IN' || (action !== undefined && floatSteps[action].leavesHost)) await keepRostersOf(ctx, nodeId, false)
 }
 
-/** Whoever is no member any more has no pass and no place at a host; another number is that by which the host rings them. */
+/**
+ * Copies a changed phone number to the registration for the host. If the membership has ended, revokes the pass and closes the
+ * registration.
+ */
 async function followFile(ctx: Context, { county, subjectId }: Event): Promise<void> {
   const ofMember = sql`county = ${county} and member_id = ${subjectId}`
   const [open] = await select(ctx, sql`r.county = ${county} and r.member_id = ${subjectId} and not ${isOver}`)
@@ -124,16 +127,16 @@ async function followFile(ctx: Context, { county, subjectId }: Event): Promise<v
   const note = '不再是党员'
   await settlePass(ctx, open, { side: 'HOME_COMMITTEE', pass: 'REVOKED' }, note)
   await recordStep(ctx, open, { action: 'CLOSE', on: dayOf(ctx.now), side: 'HOME', note }, { state: 'CLOSED', ...withoutHost })
-  // A host may have let them in since.
+  // A host may have granted a guest post after the membership ended.
   await endPosts(ctx, [subjectId])
 }
 
-/** SQL: the last step by which somebody came to a host or left one, up to a day. */
+/** SQL: the latest step up to `day`, ignoring ISSUE, CERTIFY, CONTACT and REPORT_BACK. Used to decide whether the member was at a host. */
 const lastMove = (day: string) => sql`(
   select e.action from floating.entry e where e.county = r.county and e.registration_id = r.id and e.on_day <= ${day}
     and e.action not in ('ISSUE', 'CERTIFY', 'CONTACT', 'REPORT_BACK') order by e.at desc limit 1)`
 
-/** Guests and members away, as meetings ask for them. A guest who has left since is not known as one any more. */
+/** Provides guests and absent members to the meetings module. A guest who has since left is not returned, even for past days. */
 export const people: FloatingPeople = {
   guestsOf: (ctx, branch, groupId, day) =>
     ctx.query(sql<{ memberId: string; name: string }>`

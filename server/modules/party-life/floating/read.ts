@@ -1,4 +1,4 @@
-/** Lists of floating members, out and in. */
+/** Lists outgoing and incoming floating members. */
 import type * as contract from '#contract/party-life/floating'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { contains, type Context, isDay, isId, type Node, Scope, sql, invalidCursor } from '#platform'
@@ -18,7 +18,7 @@ export async function list(
       : sql<boolean>`(${scope.covers(sql`r.host_path`)} or ${scope.covers(sql`r.branch_path`)})`
   const [state, day, id] = query.cursor?.split('~') ?? []
   if (query.cursor !== undefined && (!/^[01]$/.test(state ?? '') || !isDay(day) || !isId(id))) throw invalidCursor()
-  // Whoever waits for a step from here comes first, and those something has run out for, whatever it is.
+  // Registrations that wait for this side or have an overdue deadline come first.
   const waits = query.side === 'OUT' ? 'REGISTERED_OUT' : 'REPORTED_IN'
   const isLate = (stored: Stored) => stored.state === waits || Object.values(stored.clocks).some((dueOn) => dueOn < today)
   const late = sql`(r.state = ${waits} or exists (select from jsonb_each_text(r.clocks) c where c.value < ${today}))::int`

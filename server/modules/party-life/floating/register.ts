@@ -1,4 +1,4 @@
-/** Registering somebody out: by the branch, or by the member. The same request twice is one registration. */
+/** Registers an absence, entered by the branch or by the member. Idempotent. */
 import type { z } from 'zod'
 import type * as contract from '#contract/party-life/floating'
 import { findMember, findSelf, type Known, rosterOf } from '#modules/directory/members'
@@ -11,7 +11,10 @@ import { endLetters, happened, keepClocks, refuseTaken, select, type Stored, isO
 
 type Input = Omit<z.output<typeof contract.RegistrationInput>, 'memberId'>
 
-/** By the branch. @throws DomainError NOT_ON_ROSTER, ALREADY_OUT, STALE_VERSION, ID_TAKEN, DATES_DISAGREE */
+/**
+ * Registers a member's absence on behalf of the branch.
+ * @throws DomainError NOT_ON_ROSTER, ALREADY_OUT, STALE_VERSION, ID_TAKEN, DATES_DISAGREE
+ */
 export async function registerOut(ctx: Context, branch: Node, id: string, memberId: string, input: Input): Promise<void> {
   const member = await findMember(ctx, branch, memberId)
   if (member === undefined || !member.attends) {
@@ -25,7 +28,10 @@ export async function registerOut(ctx: Context, branch: Node, id: string, member
   await put(ctx, member, id, input)
 }
 
-/** By the member. @throws DomainError NOT_FOUND for somebody without a record of a member, and as above */
+/**
+ * Registers the caller's own absence and notifies the home branch.
+ * @throws DomainError NOT_FOUND if the caller is not an active member; otherwise as `registerOut`
+ */
 export async function registerSelf(ctx: Context, id: string, input: Input): Promise<void> {
   const member = await findSelf(ctx)
   if (member === undefined || !member.attends) throw new DomainError('NOT_FOUND')
@@ -52,7 +58,7 @@ export async function registerSelf(ctx: Context, id: string, input: Input): Prom
   await notifyParties(ctx, stored, { HOME: said }, { kind: 'floating.registered', once: `${id}:${version}` })
 }
 
-/** @returns what is stored now, or undefined when the same was there already */
+/** @returns the saved registration, or undefined for a repeated request */
 async function put(ctx: Context, member: Known, id: string, input: Input): Promise<Stored | undefined> {
   const { county, memberId } = member
   const { version, ...content } = input
@@ -80,10 +86,13 @@ async function put(ctx: Context, member: Known, id: string, input: Input): Promi
   return stored
 }
 
-/** What the branch has vouched for in a letter of membership. */
+/** Serialises the facts that a letter of membership certifies. */
 const letterSays = ({ reason, place, outOn, expectedBackOn }: Stored) => JSON.stringify([reason, place, outOn, expectedBackOn])
 
-/** Somebody is away once. @throws DomainError ALREADY_OUT saying since when and where */
+/**
+ * Checks that the member has no other open registration.
+ * @throws DomainError ALREADY_OUT with its start date
+ */
 async function refuseSecond(ctx: Context, { county, memberId, name }: Known): Promise<void> {
   const [open] = await select(ctx, sql`r.county = ${county} and r.member_id = ${memberId} and not ${isOver}`)
   if (open === undefined) return
@@ -92,7 +101,10 @@ async function refuseSecond(ctx: Context, { county, memberId, name }: Known): Pr
   throw new DomainError('ALREADY_OUT', { sentence: { zh, en }, fields: [{ path: 'body.memberId', message: `${zh} / ${en}` }] })
 }
 
-/** The name of the contact person. @throws DomainError INVALID when it is nobody of the home branch, or the member */
+/**
+ * Returns the contact person's name.
+ * @throws DomainError INVALID unless the contact is another member of the home branch
+ */
 async function contactOf(ctx: Context, member: Known, contactId: string | null): Promise<string> {
   if (contactId === null) return ''
   const home = await findNode(ctx, member.organisationId)

@@ -57,16 +57,16 @@ const shownAt = async (ctx: Context, node: Node, id: string): Promise<Registrati
 const showTo = async (ctx: Context, node: Node, stored: Stored): Promise<RegistrationDetail> =>
   seenFrom(ctx, node, stored, await present(ctx, stored, mayAt(ctx, node, stored)))
 
-/** The year as this organisation reads it: what was reported home is not for the host. */
+/** Returns the yearly ledger for this organisation. Hides the member's reports to home from the host. */
 async function ledgerAt(ctx: Context, node: Node, stored: Stored, year: number) {
   const ledger = await ledgerOf(ctx, stored, year)
   return sidesAt(ctx, node, stored).includes('HOME') ? ledger : { ...ledger, reports: [], draft: '' }
 }
 
-/** What is one's own is done from the home branch, whatever post one acts in. */
+/** Runs work in the caller's member post at the home branch, whichever post the request uses. */
 const own = <T>(ctx: Context, work: (part: Context) => Promise<T>): Promise<T> => ctx.as(asMember(ctx.caller), work)
 
-/** What asks the branch to look after somebody is for the branch. */
+/** Hides from the member the prompts that ask the branch to check on them. */
 const ownView = (whole: RegistrationDetail): RegistrationDetail => ({
   ...whole,
   clocks: whole.clocks.filter(({ ruleId }) => ruleId !== 'FLOW-RADAR'),
@@ -86,7 +86,7 @@ async function mine(ctx: Context) {
   }
 }
 
-/** @throws DomainError NOT_FOUND for somebody who was never registered out, or another registration */
+/** @throws DomainError NOT_FOUND if the caller has no registration, or `id` is not their current one */
 async function ownStored(ctx: Context, id?: string, lock = false): Promise<Stored> {
   const stored = await ownRegistration(ctx, lock)
   if (stored === undefined || (id !== undefined && stored.id !== id)) throw new DomainError('NOT_FOUND')
@@ -98,7 +98,7 @@ export function routes(services: Services): RouteHandler[] {
     handleReading(contract.listFloating, services, (ctx, { node, query }) => list(ctx, node, query)),
     handleGuarded(contract.getRegistration, standing, async (ctx, { node, params }) => {
       const shown = await shownAt(ctx, node, params.registrationId)
-      // Where somebody is and works: whoever looks stands on record for them.
+      // A registration reveals where the member lives and works, so each read is audited.
       ctx.audit({ operation: contract.getRegistration.id, county: shown.county, subjectId: shown.memberId, rows: 1 })
       return shown
     }),
@@ -109,7 +109,7 @@ export function routes(services: Services): RouteHandler[] {
     handleGuarded(contract.takeStep, stepping, async (ctx, { node, params: { registrationId, stepId: id }, body: input }) => {
       const stored = await registrationAt(ctx, node, registrationId, true)
       await takeStep({ ctx, services, stored, node, id, input }, sidesAt(ctx, node, stored))
-      // A host that says the member has moved on does not see them any more.
+      // After recording a move the host can no longer read the registration, so the response is built from the old row.
       const gone = { state: 'MOVED', movedOn: input.on, hostId: null, hostPath: null, branchId: null, branchPath: null } as const
       return showTo(ctx, node, (await findAt(ctx, node, registrationId)) ?? { ...stored, ...gone })
     }),

@@ -1,4 +1,4 @@
-/** A registration as it is stored, and as the contract shows it. */
+/** Loads stored registrations and serialises them for the API. */
 import type { z } from 'zod'
 import type { Clock, Destination, FloatEntry, Pass, Registration, RegistrationRow } from '#contract/party-life/floating'
 import { areaNames } from '#modules/directory/areas'
@@ -31,7 +31,7 @@ export interface Stored extends FloatFacts, Place {
   branchPath: string | null
   groupId: string | null
   guestPostId: string | null
-  /** When each clock ends, by rule, as last kept. */
+  /** Due date of each deadline by rule id, as last stored. */
   clocks: Record<string, string>
   contentHash: Buffer
   hands: string[]
@@ -53,16 +53,16 @@ const columns = sql`r.*, r.organisation_id as home_id, (
     select case when p.state in ('ACTIVE', 'SUSPENDED') and p.valid_until < platform.today() then 'EXPIRED' else p.state end from floating.pass p
     where p.county = r.county and p.registration_id = r.id order by p.made_at desc limit 1) as pass_state`
 
-/** Does the day lie in the absence, and after the pass or letter for it was issued? */
+/** Returns whether a day is within the absence and not before its first pass or letter. */
 export const isWithin = ({ outOn, endedOn, passFrom }: Stored, on: string): boolean =>
   on >= outOn && (endedOn === null || on <= endedOn) && passFrom !== null && on >= passFrom
 
-/** SQL: has the absence ended? Over rows `r` of floating.registration. */
+/** SQL condition on `r` (floating.registration): the absence has ended. */
 export const isOver = sql<boolean>`r.state in ('RETURNED', 'CLOSED')`
 
 /**
- * Registrations that fit, optionally locked for a step. They are locked by a statement of its own: whoever waits for it then reads the pass that the other has
- * issued meanwhile.
+ * Loads matching registrations, and optionally locks them. The lock is a separate statement, so that a transaction that waited for it sees
+ * a pass issued in the meantime.
  */
 export async function select(
   ctx: Context,
@@ -75,7 +75,8 @@ export async function select(
 }
 
 /**
- * An id stands for one registration or copy in the whole province. The lock keeps two counties from using it at the same moment; the look-up begins after it is held.
+ * Checks that a registration or copy id is not used elsewhere in the province. The lookup runs after the lock is acquired, so two counties
+ * cannot take the same id concurrently.
  * @throws DomainError ID_TAKEN
  */
 export async function refuseTaken(ctx: Context, county: string, id: string): Promise<void> {
@@ -86,7 +87,7 @@ export async function refuseTaken(ctx: Context, county: string, id: string): Pro
   if (taken) throw new DomainError('ID_TAKEN')
 }
 
-/** The event and the audit row of something done to a registration; both stand at the home branch, whoever did it. */
+/** Records the event and audit row for a registration. Both belong to the home branch, whichever side acted. */
 export function happened(
   ctx: Context,
   { county, homeId, path, id, memberId }: Pick<Stored, 'county' | 'homeId' | 'path' | 'id' | 'memberId'>,
@@ -96,11 +97,14 @@ export function happened(
   ctx.happened(type, { id: homeId, county, path }, id, { person: memberId, data: { memberId, ...data } })
 }
 
-/** The clocks that run for it today. */
+/** Returns the registration's current deadlines. */
 export const clocksOf = (stored: Stored, today: string): z.output<typeof Clock>[] =>
   floatClocks(stored, today).map(({ ruleId, dueOn, late, sentence }) => ({ ruleId, dueOn, late, sentence }))
 
-/** Keeps when the clocks end, so that lists can ask for what has run out. @returns the registration as it stands now */
+/**
+ * Stores the current due dates, so that lists can filter by overdue deadlines.
+ * @returns the updated registration
+ */
 export async function keepClocks(ctx: Context, { county, id }: Pick<Stored, 'county' | 'id'>): Promise<Stored> {
   const [stored] = await select(ctx, sql`r.county = ${county} and r.id = ${id}`)
   if (stored === undefined) throw new DomainError('NOT_FOUND')
@@ -111,7 +115,7 @@ export async function keepClocks(ctx: Context, { county, id }: Pick<Stored, 'cou
   return { ...stored, clocks }
 }
 
-/** Rows of a list, with the names of organisations and areas. */
+/** Serialises registrations for a list, adding organisation and area names. */
 export async function presentRows(ctx: Context, rows: readonly Stored[]): Promise<Row[]> {
   const today = dayOf(ctx.now)
   const ids = rows.flatMap(({ homeId, hostId, branchId }) => [homeId, hostId, branchId]).filter((id) => id !== null)
@@ -142,7 +146,7 @@ export async function presentRows(ctx: Context, rows: readonly Stored[]): Promis
   }))
 }
 
-/** The letter that the branch of the member wrote last for this absence, with its number. */
+/** Finds the latest valid letter of membership that the current home branch wrote for this absence. */
 export const findLetter = (
   ctx: Context,
   { county, id, homeId }: Stored,
@@ -151,11 +155,14 @@ export const findLetter = (
     select note as number, on_day as on, letter_code as code from floating.entry where county = ${county} and registration_id = ${id}
       and action = 'CERTIFY' and letter_of = ${homeId} order by at desc limit 1`)
 
-/** What was written for another absence than the one registered now is good no more; the branch is asked for a new one. */
+/** Invalidates the letters of an absence whose facts have changed. The branch is then asked for a new one. */
 export const endLetters = (ctx: Context, { county, id }: Stored): Promise<unknown> =>
   ctx.query(sql`update floating.entry set letter_of = null where county = ${county} and registration_id = ${id} and letter_of is not null`)
 
-/** One registration with everything the three sides see of it. @param allowed what the caller may do with it */
+/**
+ * Serialises a registration with its history, pass, deadlines and advice.
+ * @param allowed the steps that the caller may take
+ */
 export async function present(
   ctx: Context,
   stored: Stored,
@@ -213,10 +220,10 @@ export async function present(
   }
 }
 
-/** Days around a departure within which others who went to the same place went along. */
+/** Members who leave for the same place within this many days count as leaving together. */
 const daysTogether = 31
 
-/** How many of the home branch went to the same place at about the same time, this one included. */
+/** Counts the home branch's members who left for the same place at about the same time, including this one. */
 async function leftTogether(ctx: Context, { county, homeId, areaCode, outOn }: Stored): Promise<number> {
   const { n } = await ctx.get(sql<{ n: number }>`
     select count(*)::int as n from floating.registration r where r.county = ${county} and r.organisation_id = ${homeId} and r.area_code = ${areaCode}
@@ -224,6 +231,6 @@ async function leftTogether(ctx: Context, { county, homeId, areaCode, outOn }: S
   return n
 }
 
-/** What a registration says of the branch and the host while there is none. */
+/** Column values that clear the assigned branch or the host. */
 export const withoutBranch = { branchId: null, branchPath: null, groupId: null, guestPostId: null }
 export const withoutHost = { hostCounty: null, hostId: null, hostPath: null, reportedOn: null, ...withoutBranch }

@@ -1,4 +1,4 @@
-/** Steps of a registration. Who takes which, where it leads and what it asks stands in the rules; here is what each changes beside the state. */
+/** Executes registration steps and their side effects. Actors, transitions and required fields are defined by `floatSteps` in the rules. */
 import { randomUUID } from 'node:crypto'
 import type { z } from 'zod'
 import type * as contract from '#contract/party-life/floating'
@@ -40,19 +40,22 @@ import { coSign, issue, numberOf, settlePass } from './passes.ts'
 import { endLetters, happened, keepClocks, type Stored, withoutHost } from './rows.ts'
 import { welcomeGuests } from './guestAccess.ts'
 
-/** What a step carries; the host where a member reports in is named by themselves only. */
+/** A step's input. `hostId` is set only when members report in themselves. */
 export type StepInput = z.output<typeof contract.StepInput> & { hostId?: string | null }
-/** Columns of a registration that change, by their names. */
+/** New values of registration columns, by column name. */
 type Changes = Readonly<Record<string, unknown>>
 
-/** Is this the same step again? @throws DomainError ID_TAKEN when the id is another step's */
+/**
+ * Returns whether this step was already recorded.
+ * @throws DomainError ID_TAKEN if the id belongs to a different step
+ */
 export async function isTaken(ctx: Context, county: string, stepId: string, hash: Buffer): Promise<boolean> {
   const known = await ctx.find(sql<{ contentHash: Buffer }>`
     select content_hash from floating.entry where county = ${county} and id = ${stepId}`)
   return checkIdempotency(known, {}, { contentHash: hash }) !== undefined
 }
 
-/** A line of the history. Without `id` and `hash` nobody sent it: it followed from something else. */
+/** A history entry. Automatic steps have no `id` or `hash`. */
 interface Entry {
   id?: string
   action: FloatAction
@@ -60,15 +63,15 @@ interface Entry {
   side: FloatSide
   how?: string | null
   note?: string
-  /** Of which branch it is, and by what a host finds it. */
+  /** For a letter of membership: the issuing branch, and the code by which a host looks it up. */
   letter?: { of: string; code: string } | undefined
   hash?: Buffer
 }
 
 /**
- * Writes a step into the history and brings the registration and its clocks to where it leads. Every step comes through here, whoever took it.
- * @param changes none where a definer function has written them
- * @returns the registration as it stands now
+ * Adds a step to the history, and updates the registration and its deadlines. All steps go through this function.
+ * @param changes omit if a SECURITY DEFINER function has already written them
+ * @returns the updated registration
  */
 export async function recordStep(
   ctx: Context,
@@ -83,7 +86,10 @@ export async function recordStep(
   return keepClocks(ctx, { county, id })
 }
 
-/** Tells the other modules and the people whom a step concerns. @param where the host that has them from now on, or had them until then */
+/**
+ * Emits the step's event and notifies the parties.
+ * @param hostId the host that the member joins or leaves
+ */
 export async function announce(
   ctx: Context,
   stored: Stored,
@@ -96,7 +102,10 @@ export async function announce(
 
 const absence = { record: { zh: '这次外出', en: 'this absence' }, states: floatStateWords }
 
-/** Where the step leads, taken on one of these sides. @throws DomainError WRONG_STATE saying why it cannot be taken */
+/**
+ * Returns the transition for a step taken by one of these sides.
+ * @throws DomainError WRONG_STATE with the reason why the step is not allowed
+ */
 export function moveOf(standing: Parameters<typeof floatStep>[0], action: FloatAction, sides: readonly FloatSide[]): FloatMove {
   const move = floatStep(standing, action, sides)
   if (move !== undefined) return move
@@ -108,13 +117,19 @@ export function moveOf(standing: Parameters<typeof floatStep>[0], action: FloatA
   throw new DomainError('WRONG_STATE', needs && { sentence: { zh: needs.zh, en: needs.en } })
 }
 
-/** Days that cannot be. @throws DomainError DATES_DISAGREE */
+/**
+ * Checks that a date is between `notBefore` and today.
+ * @throws DomainError DATES_DISAGREE
+ */
 export function checkDay(ctx: Context, on: string, notBefore: string): void {
   if (on > dayOf(ctx.now)) throw validationError('DATES_DISAGREE', 'body.on', '日期不能在将来。', 'The day lies in the future.')
   if (on < notBefore) throw validationError('DATES_DISAGREE', 'body.on', `日期不能早于${notBefore}。`, `The day is before ${notBefore}.`)
 }
 
-/** What the step asks and nobody answered. @throws DomainError INVALID, EVIDENCE_NEEDED */
+/**
+ * Checks that the step's required fields are filled in.
+ * @throws DomainError INVALID, EVIDENCE_NEEDED
+ */
 function checkAnswers(input: StepInput): void {
   for (const [field, said] of Object.entries(floatSteps[input.action].asks ?? {})) {
     const answer = input[field as FloatField]
@@ -127,18 +142,18 @@ interface Taken {
   ctx: Context
   services: Services
   stored: Stored
-  /** Where it is taken; the member's own, at home. */
+  /** The acting organisation. For a member's own step, the home branch. */
   node: Node
   id: string
   input: StepInput
 }
 
-/** What a step changes or writes down beside the state, once it is known that it may be taken. */
+/** What a validated step writes in addition to the new state. */
 interface Effect {
   changes?: Changes
   note?: string
   letter?: Entry['letter']
-  /** The host, or its branch, in which they take part from now on. */
+  /** The host or host branch where the member takes part from now on. */
   place?: Node
 }
 
@@ -169,7 +184,7 @@ const effects: Partial<Record<FloatAction, (taken: Taken) => Effect | Promise<Ef
   FIND: (taken) => ({ changes: { lostSince: null, movedOn: taken.input.on, ...inTouch(taken) } }),
   async LOSE({ ctx, stored, input: { on } }) {
     await mayBeLost(ctx, stored)
-    // Found again, they may be anywhere.
+    // The member may be found somewhere other than the place in the letter.
     await endLetters(ctx, stored)
     return { changes: { lostSince: on } }
   },
@@ -180,8 +195,9 @@ const effects: Partial<Record<FloatAction, (taken: Taken) => Effect | Promise<Ef
 }
 
 /**
- * Takes a step on one of these sides; the same one twice is taken once.
- * @throws DomainError WRONG_STATE, ID_TAKEN, DATES_DISAGREE, and by the step INVALID, EVIDENCE_NEEDED, KIND_NOT_APPLICABLE, ISSUER_KEY_NEEDED
+ * Executes a step as one of these sides. Idempotent.
+ * @throws DomainError WRONG_STATE, ID_TAKEN, DATES_DISAGREE; depending on the step also INVALID, EVIDENCE_NEEDED, KIND_NOT_APPLICABLE,
+ * ISSUER_KEY_NEEDED
  */
 export async function takeStep(taken: Taken, sides: readonly FloatSide[]): Promise<void> {
   const { ctx, services, stored, id, input } = taken
@@ -200,7 +216,7 @@ export async function takeStep(taken: Taken, sides: readonly FloatSide[]): Promi
   if (isPlacedAnew) await endGuestPost(ctx, services, stored)
   const entry = { id, action, on, side: move.side, how, note, letter, hash }
   if (leavesHost && move.side === 'HOST') {
-    // The host does not see the member afterwards, so what else changes is written before.
+    // Write the other changes first, because the host loses access once it releases the member.
     await recordStep(ctx, stored, entry, written)
     await ctx.get(sql`select floating.let_go(${county}, ${stored.id}, ${on})`)
   } else {
@@ -209,11 +225,14 @@ export async function takeStep(taken: Taken, sides: readonly FloatSide[]): Promi
   if (place !== undefined) await welcomeGuests(ctx, services, [stored.memberId])
   await settlePass(ctx, stored, move, note)
   const hostId = place?.id ?? stored.branchId ?? stored.hostId
-  // Branches that have somebody more, or less, at their gatherings.
+  // `branches` are the branches whose rosters gain or lose the member.
   await announce(ctx, stored, { id, action, note }, { hostId, branches: isPlacedAnew ? [stored.branchId, place?.id ?? null] : [] })
 }
 
-/** Letters of a branch are numbered through the year. @throws DomainError WRONG_STATE when it takes a pass */
+/**
+ * Allocates the branch's next letter number for the year.
+ * @throws DomainError WRONG_STATE if the absence needs a pass
+ */
 async function letterNumber(ctx: Context, stored: Stored, on: string): Promise<string> {
   if (!isShort(stored)) throw new DomainError('WRONG_STATE', { sentence: departureAdvice(stored, stored.county).sentence })
   const year = Number(on.slice(0, 4))
@@ -223,7 +242,10 @@ async function letterNumber(ctx: Context, stored: Stored, on: string): Promise<s
   return `〔${year}〕第${last}号`
 }
 
-/** Contact is declared lost only after somebody has been looked for in several ways. Source: FLOW-LOOK. @throws DomainError EVIDENCE_NEEDED */
+/**
+ * Checks that enough search methods were tried before contact is declared lost. Source: FLOW-LOOK.
+ * @throws DomainError EVIDENCE_NEEDED
+ */
 async function mayBeLost(ctx: Context, { county, id }: Stored): Promise<void> {
   const rows = await ctx.query(sql<{ how: string }>`
     select distinct how from floating.entry where county = ${county} and registration_id = ${id} and action = 'CONTACT' and how <> 'TALK'`)
@@ -238,7 +260,10 @@ async function mayBeLost(ctx: Context, { county, id }: Stored): Promise<void> {
   )
 }
 
-/** Nobody is given up before the months of the rule have passed. Source: MEM-LOST-SUSPEND. @throws DomainError WRONG_STATE */
+/**
+ * Checks that contact has been lost for the required number of months. Source: MEM-LOST-SUSPEND.
+ * @throws DomainError WRONG_STATE
+ */
 function mayBeClosed({ county, lostSince }: Stored, on: string): void {
   const due = addMonths(lostSince ?? on, count('MEM-LOST-SUSPEND', 'months', { on: lostSince ?? on, at: county }))
   if (on >= due) return
@@ -251,7 +276,10 @@ function mayBeClosed({ county, lostSince }: Stored, on: string): void {
 
 const branchKinds = ['BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'FLOATING_ORG']
 
-/** A host that takes reports. @throws DomainError KIND_NOT_APPLICABLE */
+/**
+ * Loads a host where members can report in.
+ * @throws DomainError KIND_NOT_APPLICABLE
+ */
 async function hostFor(ctx: Context, hostId: string | null): Promise<Node> {
   const host = hostId === null ? undefined : await findNode(ctx, hostId)
   const point = await ctx.find(sql<{ takesIn: boolean }>`
@@ -265,7 +293,10 @@ async function hostFor(ctx: Context, hostId: string | null): Promise<Node> {
   )
 }
 
-/** The branch and group of the host. @throws DomainError KIND_NOT_APPLICABLE, INVALID */
+/**
+ * Loads the branch for an assignment, and checks that the branch and group belong to the host.
+ * @throws DomainError KIND_NOT_APPLICABLE, INVALID
+ */
 async function branchFor(ctx: Context, node: Node, { hostPath }: Stored, { branchId, groupId }: StepInput): Promise<Node> {
   const branch = branchId === null ? node : await findNode(ctx, branchId)
   if (branch === undefined || hostPath === null || !new Scope(hostPath).contains(branch.path)) {
@@ -281,7 +312,7 @@ async function branchFor(ctx: Context, node: Node, { hostPath }: Stored, { branc
   return branch
 }
 
-/** The post of a guest ends with the place at the branch. */
+/** Ends the member's guest post when they leave the host branch. */
 async function endGuestPost(ctx: Context, { forget }: Services, { guestPostId }: Stored): Promise<void> {
   if (guestPostId === null) return
   await ctx.query(

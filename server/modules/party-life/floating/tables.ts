@@ -12,7 +12,11 @@ export const tables: TableDefinition[] = [
   { ...keptBy('floating.letter_count'), open: 'no persons' },
   { ...keptBy('floating.issuer_key'), open: 'no persons', sealed: [{ column: 'private_sealed' }] },
   { ...keptBy('floating.pass'), values: { state: passStates } },
-  { ...keptBy('floating.copy'), values: { kind: copyKinds }, open: 'a masked name in a signed text; found by whoever has read its code' },
+  {
+    ...keptBy('floating.copy'),
+    values: { kind: copyKinds },
+    open: 'holds only a masked name in signed text; any host that scans the code must find it',
+  },
   { ...keptBy('floating.participation'), values: { attendance: participationStates, outcome: disputeOutcomes } },
   keptBy('floating.door_check'),
   keptBy('floating.opinion'),

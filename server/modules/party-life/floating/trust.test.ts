@@ -1,9 +1,6 @@
 /**
- * One ledger of whom we trust: a withdrawal only moves earlier and nothing put again undoes it, whatever kind of key it is; what was signed or is dated
- * outside the time of its signer, of the absence or of the pass is not taken in, and says why.
- *
- * Seen to fail as it was: a key withdrawn twice moved its date later and revived the passes signed in between; a partner could not be withdrawn at all;
- * a participation of the year 2099 was accepted, and one from before the absence.
+ * Tests the trust ledger. A key's withdrawal date can only move earlier, and registering the key again does not undo it. Imports reject,
+ * with a reason, anything dated outside the validity of the signer, the absence or the pass.
  */
 import { randomUUID } from 'node:crypto'
 import { calculateJwkThumbprint, CompactSign } from 'jose'
@@ -67,7 +64,7 @@ const fileOf = async ({ kid, privateKey }: Partner, copyId: string, days: readon
 }
 const importing = (file: string) => ({ params: { organisationId: story.home }, body: { file } })
 
-test('a key that was withdrawn is never withdrawn later, and its passes stay refused', async () => {
+test("a withdrawal date cannot be moved later, and the key's passes stay rejected", async () => {
   const at = { organisationId: testApp.node('甲镇党委').id }
   const phone = await (async () => {
     await issued(testApp, story, await registered(story, story.memberId))
@@ -84,7 +81,7 @@ test('a key that was withdrawn is never withdrawn later, and its passes stay ref
   expect(await outcome()).toBe('ISSUER_WITHDRAWN')
 })
 
-test('a partner is withdrawn, and registering it again does not bring it back', async () => {
+test('a withdrawn partner stays withdrawn when it is registered again', async () => {
   const other = await partner()
   await other.put('广东省', ago(400))
   const roots = async () => {
@@ -102,13 +99,13 @@ test('a partner is withdrawn, and registering it again does not bring it back', 
   const refused = await story.secretary.refusal(importExchange, importing(await fileOf(other, randomUUID(), [today])))
   expect(refused).toMatchObject({ code: 'EXCHANGE_UNTRUSTED' })
   expect(refused.detail).toContain(ago(100))
-  // Nobody below the province has a say in it.
+  // Only the province can withdraw a partner.
   expect(await story.department.refusal(withdrawKey, { params: { organisationId: testApp.node('甲县委').id }, body })).toMatchObject({
     status: 404,
   })
 })
 
-test('the root that signs now is not withdrawn before another does', async () => {
+test('the root key in use cannot be withdrawn', async () => {
   const { items } = await province.call(listTrustedKeys, { params: { organisationId } })
   const root = items.find(({ purpose }) => purpose === 'ROOT')
   expect(root).toMatchObject({ name: '云南省', withdrawnAt: null })
@@ -116,11 +113,11 @@ test('the root that signs now is not withdrawn before another does', async () =>
   expect(await province.refusal(withdrawKey, { params: { organisationId }, body })).toMatchObject({ code: 'WRONG_STATE' })
 })
 
-test('what is dated outside the absence, the pass, the partnership or the file is left out, each with its reason', async () => {
+test('items dated outside the absence, pass or partnership, or after the file, are skipped with a reason', async () => {
   const [memberId = ''] = await testApp.addMembers('甲村党支部', 1)
   const member = await testApp.signIn('MEMBER', '甲村党支部', { memberId })
   const registrationId = await registered(story, memberId)
-  // Withdrawn above: the committee signs with a new key.
+  // An earlier test withdrew the committee's key, so create a new one.
   await openStory(testApp)
   await issued(testApp, story, registrationId)
   const { copyId } = await bound(member)

@@ -1,6 +1,6 @@
 /**
- * What a verifier keeps: the province's root keys, its list of issuers, and a status list for each county, each with its own age. Made from
- * the records and signed anew when something changed or the last one is half a minute old.
+ * Builds the trust bundle that verifiers store: root keys, the issuer list and each county's status lists, with a timestamp on each list.
+ * The signed bundle is cached for 30 seconds or until its data changes.
  */
 import { namesOf } from '#modules/directory/organisations'
 import { kidOf, openTrust, packTrust, type RootKey, signIssuers, type Signer, signStatuses, signStatusesTwin, type Trust } from '#pass'
@@ -8,23 +8,23 @@ import { type Context, DomainError, type Pair, type Secrets, sql, standingAt, tr
 import { getProvince } from '#modules/directory/provisions'
 import { count, nationalDefault } from '#rules'
 
-/** Places in one status list: small ones are packed and checked quickly, and a county rarely needs a second. */
+/** Entries per status list. Small lists are quick to compress and check, and a county rarely needs a second one. */
 export const listPlaces = 32_768
 
 const keptMilliseconds = 30_000
 const dayMilliseconds = 86_400_000
 
 let kept: { bytes: Uint8Array; trust: Promise<Trust>; at: number; root: string } | undefined
-/** Counts the changes: what was read before one is not kept after it. */
+/** Incremented on each invalidation, so that a bundle read before a change is not cached after it. */
 let age = 0
 
-/** Something in it has changed: whoever asks next gets it. */
+/** Invalidates the cached trust bundle. */
 export function trustChanged(): void {
   age += 1
   kept = undefined
 }
 
-/** What a key is trusted for, by its name in the contract; as the ledger names it. */
+/** Maps key purposes in the contract to their names in the trust ledger. */
 export const purposes = { ISSUER: 'floating.issuer', ROOT: 'floating.root', PARTNER: 'floating.partner' } as const
 
 export const uriOf = (county: string, list: number): string => `ygl:${county}:${list}`
@@ -40,10 +40,10 @@ const signerFor = async ({ publicKey, privateKey }: Pair): Promise<Signer> => ({
   ),
 })
 
-/** The bundle as it is served (docs/pass). */
+/** Returns the encoded bundle for download (docs/pass). */
 export const trustBytes = async (ctx: Context, by: { secrets: Secrets }): Promise<Uint8Array> => (await bundle(ctx, by)).bytes
 
-/** The same, opened: checked once, however many passes are then shown. */
+/** Returns the decoded bundle. Its signatures are verified once per cached bundle, not once per pass. */
 export const trustNow = async (ctx: Context, by: { secrets: Secrets }): Promise<Trust> => (await bundle(ctx, by)).trust
 
 async function bundle(ctx: Context, { secrets }: { secrets: Secrets }): Promise<NonNullable<typeof kept>> {
@@ -65,12 +65,12 @@ async function bundle(ctx: Context, { secrets }: { secrets: Secrets }): Promise<
     statuses: await Promise.all(statuses.map(({ uri, statuses: of }) => signStatuses({ uri, ...times, statuses: of }, root))),
   })
   const made = { bytes, trust: openTrust(bytes), at: ctx.now.getTime(), root: kid }
-  // What another transaction is writing right now was not read; it says so when it commits.
+  // Changes by open transactions were not read. They invalidate the cache when they commit.
   if (begun === age) kept = made
   return made
 }
 
-/** Issuers of the last two years, ended and withdrawn ones too: a pass outlives the key that signed it. */
+/** Lists the issuer keys of the last two years. Includes expired and withdrawn keys, because a pass can outlive its key. */
 async function issuersOf(ctx: Context) {
   const keys = await trustedKeys(ctx, purposes.ISSUER, sql`k.valid_until > ${ctx.now}::timestamptz - interval '2 years'`)
   const names = await namesOf(ctx, [...new Set(keys.flatMap(({ holderId }) => holderId ?? []))])
@@ -85,7 +85,7 @@ async function issuersOf(ctx: Context) {
   }))
 }
 
-/** A full list for every list that has an entry: how many passes there are is nobody's business. */
+/** Builds the status lists. Each has the full length, so that it does not reveal the number of passes. */
 async function statusesOf(ctx: Context, only?: { county: string; list: number }): Promise<{ uri: string; statuses: Uint8Array }[]> {
   const rows = await ctx.query(sql<{ county: string; list: number; places: number[] | null; values: number[] | null }>`
     select county, list, array_agg(place order by place) filter (where status <> 0) as places,
@@ -100,7 +100,7 @@ async function statusesOf(ctx: Context, only?: { county: string; list: number })
   })
 }
 
-/** Roots that count now: our own, as long as none was withdrawn, and those of partners. Our own are put into the ledger when they are first served. */
+/** Lists the trusted root keys: our own that are not withdrawn, and those of partners. Adds our own to the ledger on first use. */
 async function rootsOf(ctx: Context, certifiers: readonly Pair[], province: { code: string; name: string }): Promise<RootKey[]> {
   const rootOf = ({ publicKey }: Pair): RootKey => ({ publicKey, name: province.name, areaCode: province.code })
   const listed = await trustedKeys(ctx, purposes.ROOT)
@@ -127,7 +127,10 @@ async function rootsOf(ctx: Context, certifiers: readonly Pair[], province: { co
   ]
 }
 
-/** One status list as JWT, for verifiers of the twin. @throws DomainError NOT_FOUND for a list that no pass is in */
+/**
+ * Returns one status list as a JWT for third-party verifiers.
+ * @throws DomainError NOT_FOUND if no pass uses the list
+ */
 export async function statusesAsJwt(
   ctx: Context,
   { secrets: { certifiers } }: { secrets: Secrets },
@@ -142,7 +145,7 @@ export async function statusesAsJwt(
   return signStatusesTwin({ uri, issuedAt: ctx.now, expiresAt, statuses: found.statuses }, await signerFor(newest))
 }
 
-/** Keys of issuers that count, as JWK: those that were withdrawn are left out, since other software knows no dates. */
+/** Lists the issuer keys as JWKs. Omits withdrawn keys, because third-party verifiers cannot check withdrawal dates. */
 export async function publicKeys(ctx: Context) {
   const issuers = await issuersOf(ctx)
   return issuers.flatMap(({ kid, publicKey: { x, y }, withdrawnAt }) =>

@@ -1,4 +1,4 @@
-/** Correcting a confirmed record in sight: what two people vouched for is changed by two, and the old words stay beside the new. */
+/** Amends a confirmed record. Like the confirmation, an amendment takes two people. The old value stays visible beside the new one. */
 import { attendanceStates } from '#contract/party-life/meetings'
 import type { BodyOf } from '#contract/operation'
 import * as recording from '#contract/party-life/record'
@@ -25,21 +25,21 @@ import { assertMay } from './states.ts'
 type Amendment = BodyOf<typeof recording.amendGathering>
 type Attendance = (typeof attendanceStates)[number]
 
-/** How long each text may be; a title and the minutes cannot be empty. */
+/** Minimum and maximum length of each text field. */
 const bounds = { title: [1, 120], place: [0, 120], minutes: [1, 50_000], agenda: [0, 4000] } as const
 
-/** Whoever agrees reads the whole difference, so it is not longer than somebody reads. */
+/** Maximum characters in a diff, so that the approver can read all of it. */
 const mostToRead = 1000
 
-/** Characters before and after a difference that are shown with it. */
+/** Characters of context shown on each side of a diff. */
 const around = 12
 
-/** What somebody's attendance can be corrected to. */
+/** Attendance states that an amendment may set. */
 const attendances: readonly string[] = ['PRESENT_ONSITE', 'PRESENT_ONLINE', 'LEAVE', 'ABSENT'] satisfies Attendance[]
 
 const clock = new Intl.DateTimeFormat('zh-CN', { timeZone: 'Asia/Shanghai', hour: '2-digit', minute: '2-digit', hour12: false })
 
-/** A correction as people read it. */
+/** An amendment formatted for display. */
 export interface InWords {
   what: LocalizedText
   old: LocalizedText
@@ -48,7 +48,7 @@ export interface InWords {
 
 const same = (text: string): LocalizedText => (text === '' ? { zh: '（空）', en: '(nothing)' } : { zh: text, en: text })
 
-/** Words for a value as it is kept: a state of the roll, a moment, votes `9 1 0`, or a text. */
+/** Formats a stored value: an attendance state, a timestamp, votes such as `9 1 0`, or text. */
 function valueInWords(field: Amendment['field'], value: string): LocalizedText {
   if (field === 'attendance')
     return value === 'EXPECTED' ? { zh: '没有点到', en: 'not called' } : within(attendanceStates.words[value as Attendance])
@@ -58,7 +58,10 @@ function valueInWords(field: Amendment['field'], value: string): LocalizedText {
   return { zh: `赞成${agree}、反对${against}、弃权${abstain}`, en: `${agree} for, ${against} against, ${abstain} abstained` }
 }
 
-/** @param field as it is kept: `title`, or with whom or what it is about: `attendance:<member>` */
+/**
+ * Formats an amendment for display.
+ * @param field the stored field name, such as `title` or `attendance:<member>`
+ */
 export function inWords(
   { agenda, resolutions }: Pick<Stored, 'agenda' | 'resolutions'>,
   roster: Roster,
@@ -84,7 +87,10 @@ export function inWords(
 const wrongValue = (zh: string, en: string) => validationError('INVALID', 'body.new', zh, en)
 const notThere = () => validationError('INVALID', 'body.of', '请选择要更正的是谁、是哪一项。', 'Choose whom or which item you correct.')
 
-/** What stands there now. @throws DomainError INVALID when nobody or nothing like that is in the record, or the new value cannot be */
+/**
+ * Validates an amendment and returns the field's current value.
+ * @throws DomainError INVALID if the member or item is not in the record, or the new value is invalid
+ */
 function before(gathering: Stored, roster: Roster, { field, of, new: now }: Amendment, today: Date): string {
   if (field === 'attendance') {
     const row = roster.find(({ memberId }) => memberId === of)
@@ -95,7 +101,7 @@ function before(gathering: Stored, roster: Roster, { field, of, new: now }: Amen
   if (field === 'actualStart' || field === 'actualEnd') {
     if (of !== null) throw notThere()
     const old = gathering[field] ?? ''
-    // What went on past midnight ended on another day.
+    // Only the start must stay on the same day, because a gathering may end after midnight.
     if (Number.isNaN(Date.parse(now)) || (field === 'actualStart' && heldOn(now) !== heldOn(old))) {
       throw wrongValue('只能更正当天的时刻；日期写错了，请另行补记。', 'Only the hour of that day can be corrected.')
     }
@@ -119,7 +125,7 @@ function before(gathering: Stored, roster: Roster, { field, of, new: now }: Amen
   return field === 'agenda' ? (item?.note ?? '') : gathering[field]
 }
 
-/** Judges the resolutions again, by who was there and how many voted. */
+/** Re-evaluates the resolutions with the amended attendance or votes, and returns them as JSON. */
 function judged(gathering: Stored, roster: Roster, { field, of, new: now }: Amendment): string {
   const [agree = 0, against = 0, abstain = 0] = now.split(' ').map(Number)
   const resolutions = gathering.resolutions.map((vote) =>
@@ -128,13 +134,13 @@ function judged(gathering: Stored, roster: Roster, { field, of, new: now }: Amen
   try {
     return JSON.stringify(judgeAll(resolutions, roster, gathering))
   } catch (error) {
-    // It names a field of the record's form.
+    // The error points to a field of the record form, so point it to this request's field instead.
     if (error instanceof DomainError) throw validationError(error.code, 'body.new', error.sentence.zh, error.sentence.en)
     throw error
   }
 }
 
-/** @param roster and @param resolutions as they are with the correction */
+/** Writes the amended value. `roster` and `resolutions` must already include the amendment. */
 async function write(ctx: Context, gathering: Stored, roster: Roster, resolutions: string, input: Amendment): Promise<void> {
   const { county, id } = gathering
   const { field, of, new: now } = input
@@ -154,7 +160,7 @@ async function write(ctx: Context, gathering: Stored, roster: Roster, resolution
   else await set(sql`${sql.ref(field)} = ${now}`)
 }
 
-/** The place where two texts differ, in both, with a few words around it. */
+/** Returns the differing part of both texts, with some context. */
 function difference(old: string, now: string): { out: string; in: string } {
   const [a, b] = [Array.from(old), Array.from(now)]
   const shorter = Math.min(a.length, b.length)
@@ -167,7 +173,7 @@ function difference(old: string, now: string): { out: string; in: string } {
 }
 
 /**
- * A visible correction after confirmation. The same request twice is one amendment.
+ * Amends a confirmed record once a second person approves. Idempotent.
  * @throws DomainError AGREEMENT_NEEDED, ID_TAKEN, WRONG_STATE, INVALID, VOTES_DO_NOT_ADD_UP
  */
 export async function amend(
@@ -201,7 +207,7 @@ export async function amend(
   const corrected = roster.map((row) =>
     input.field === 'attendance' && row.memberId === input.of ? { ...row, state: input.new as Attendance } : row,
   )
-  // What is about words alone leaves every vote as it was judged.
+  // Only changes to attendance or votes affect the resolutions.
   const resolutions = input.field === 'attendance' || input.field === 'votes' ? judged(gathering, corrected, input) : ''
   const isText = input.field in bounds
   const words = inWords(gathering, roster, { field, old: isText ? changed.out : old, new: isText ? changed.in : input.new })

@@ -1,14 +1,17 @@
-/** Who was there, for what the modules above count from it: confirmed gatherings only, whatever was said about them before. */
+/** Gathering status and attendance queries for other modules. */
 import { type Context, type Node, sql } from '#platform'
 import type { State } from './states.ts'
 
 export interface Standing {
   state: State
-  /** Minutes from its recorded begin to its end; null while there is no record. */
+  /** Recorded duration in minutes, or null if there is no record yet. */
   lasted: number | null
 }
 
-/** How far a gathering of exactly this organisation is; locked, so that it is not confirmed meanwhile. @throws DomainError NOT_FOUND */
+/**
+ * Returns the status of this organisation's own gathering. Pass `lock` to prevent a concurrent confirmation.
+ * @throws DomainError NOT_FOUND
+ */
 export const standingOf = (ctx: Context, organisation: Node, id: string, lock = false): Promise<Standing> =>
   ctx.get(sql<Standing>`
     select state, (extract(epoch from actual_end - actual_start) / 60)::int as lasted from meetings.gathering
@@ -23,7 +26,7 @@ export interface Attended {
   memberIds: string[]
 }
 
-/** Those of these gatherings that are confirmed, each with the people present in the room or online. */
+/** Lists the confirmed gatherings among `ids`, each with the members present on site or online. */
 export const attendedOf = (ctx: Context, county: string, ids: readonly string[]): Promise<Attended[]> =>
   ctx.query(sql<Attended>`
     select g.id as "gatheringId", g.organisation_id, g.path, g.held_on, (extract(epoch from g.actual_end - g.actual_start) / 60)::int as lasted,
@@ -32,8 +35,8 @@ export const attendedOf = (ctx: Context, county: string, ids: readonly string[])
     from meetings.gathering g where g.county = ${county} and g.id = any(${ids}::uuid[]) and g.state in ('CONFIRMED', 'ARCHIVED')`)
 
 /**
- * The meeting of all members on a day, the last if there were two, and who is in its room as the roll stands now: whoever takes part from afar casts no
- * paper (ELEC-NO-PROXY).
+ * Finds a general meeting by id or day (the latest of that day) and the members currently present on site. Remote attendees are left out
+ * because they cannot cast a paper ballot (ELEC-NO-PROXY).
  */
 export const inTheRoom = (
   ctx: Context,

@@ -1,6 +1,6 @@
 /**
- * Given a branch of eleven with a group of three: who is called and answers, who is exempted and visited, what is said from the way, who
- * signs, what the secretary is advised before confirming, and how far a group's leader reaches.
+ * Tests notices, exemptions, remote contributions, signatures, the record check and a group leader's access, in a branch of eleven members
+ * with a group of three.
  */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -69,7 +69,7 @@ const inbox = async (person: Person, gatheringId: string) =>
   (await person.call(listNotifications)).items.filter((item) => item.href.includes(gatheringId)).toReversed()
 const titles = async (person: Person, gatheringId: string) => (await inbox(person, gatheringId)).map(({ title }) => title.zh.slice(0, 4))
 
-/** Begun two hours ago with so many in the room, the others on leave. */
+/** Starts the gathering (by default two hours ago) with `present` members on site and the others on leave. */
 async function begun(gatheringId: string, present = 11, began = inDays(-1 / 12)): Promise<void> {
   const started = await recorder.call(meetings.startGathering, { params: at(gatheringId), body: { at: began } })
   const rows = started.roster.map(({ memberId }, n) => ({
@@ -97,8 +97,8 @@ async function recordFor(gatheringId: string, more: Partial<Record> = {}): Promi
 const write = async (gatheringId: string, more: Partial<Record> = {}) =>
   recorder.call(recording.putRecord, { params: at(gatheringId), body: await recordFor(gatheringId, more) })
 
-describe('calling', () => {
-  test('the notice carries the agenda, to members, observers and leaders; who will come is shown', async () => {
+describe('notices', () => {
+  test('the notice includes the agenda and goes to members and invitees, and replies appear on the roster', async () => {
     const town = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '周书记', memberId: randomUUID() })
     const { items: leaders } = await recorder.call(meetings.listLeaders, { params: { organisationId: at('').organisationId } })
     expect(leaders).toMatchObject([{ name: '周书记', memberId: town.memberId, organisationName: '甲镇党委' }])
@@ -135,7 +135,7 @@ describe('calling', () => {
     expect(await other.refusal(attendance.answerNotice, { params, body: { coming: true } })).toMatchObject({ code: 'NOT_YOURS' })
   })
 
-  test('time or place changed: those who were told are told again each time, and of nothing else, in one line', async () => {
+  test('a new time or place replaces the earlier notice, and a new title sends none', async () => {
     const gatheringId = await told()
     await change(gatheringId, { title: '改题' })
     expect(await titles(member, gatheringId)).toEqual(['会议通知'])
@@ -149,7 +149,7 @@ describe('calling', () => {
     expect(await titles(member, gatheringId)).toEqual(['改期通知'])
   })
 
-  test('nobody who was told of nothing is told of a change', async () => {
+  test('changing a gathering that was never announced sends no notice', async () => {
     const gatheringId = randomUUID()
     await recorder.call(meetings.putGathering, { params: at(gatheringId), body: planFor() })
     await recorder.call(meetings.postponeGathering, { params: at(gatheringId), body: { reason: '农忙', plannedStart: inDays(2) } })
@@ -159,8 +159,7 @@ describe('calling', () => {
     expect(await titles(member, gatheringId)).toEqual(['会议通知'])
   })
 
-  // Was: put off to the same hour or to the day before yesterday, without a word of why.
-  test('it is put off to a time that is still to come, and everybody reads why', async () => {
+  test('postponing requires a different future time, and the notice gives the reason', async () => {
     const gatheringId = await told()
     const { plannedStart } = await see(gatheringId)
     const to = (start: string) => ({ params: at(gatheringId), body: { reason: '活动室漏雨', plannedStart: start } })
@@ -172,8 +171,7 @@ describe('calling', () => {
     expect(await inbox(member, gatheringId)).toMatchObject([{ body: { zh: expect.stringContaining('改期原因：活动室漏雨') } }])
   })
 
-  // Was: the same notice again, without a word of the meeting they had to prepare for.
-  test('what is added to a gathering is named to those who were told of it', async () => {
+  test('adding a segment sends a notice that names it', async () => {
     const gatheringId = await told({ title: '主题党日', segments: [{ id: randomUUID(), kind: 'THEME_DAY' }] })
     const { segments } = await see(gatheringId)
     await change(gatheringId, { segments: [...segments, { id: randomUUID(), kind: 'ORG_LIFE_MEETING' }] })
@@ -181,15 +179,14 @@ describe('calling', () => {
     expect([notice?.title.zh, notice?.body.zh]).toEqual(['内容有增加：主题党日', expect.stringContaining('内容：组织生活会')])
   })
 
-  // Was: an invitation in December to a meeting of November.
-  test('nobody is invited to what is over', async () => {
+  test('no notice is sent for a gathering in the past', async () => {
     const gatheringId = await told({ plannedStart: inDays(-40) })
     expect(await titles(member, gatheringId)).toEqual([])
   })
 })
 
-describe('the old and ill', () => {
-  test('are exempted once a year, are not asked each time, and still count among those expected', async () => {
+describe('elderly and ill members', () => {
+  test('are exempted once a year, need no leave for each gathering, and still count as expected', async () => {
     const params = { organisationId: at('').organisationId, exemptionId: randomUUID() }
     const body = { memberId: id(9), year: Number(inDays(1).slice(0, 4)), reason: 'AGE_OR_DISABILITY' as const }
     const put = () => secretary.call(exemptions.putExemption, { params, body })
@@ -231,8 +228,7 @@ describe('the old and ill', () => {
     expect((await see(await told())).roster.find(({ memberId }) => memberId === id(9))).toMatchObject({ state: 'EXPECTED' })
   })
 
-  // Seen to fail as it was: a secretary exempted himself for the year.
-  test('are exempted by somebody else, and come again by their own word', async () => {
+  test('cannot exempt themselves, but can end their own exemption', async () => {
     const params = { organisationId: at('').organisationId, exemptionId: randomUUID() }
     const body = { memberId: secretary.memberId, year: Number(inDays(1).slice(0, 4)), reason: 'ILLNESS' as const }
     const refused = await secretary.refusal(exemptions.putExemption, { params, body })
@@ -244,8 +240,8 @@ describe('the old and ill', () => {
   })
 })
 
-describe('from the way', () => {
-  test('words and a voice note are kept once and count as present online only when the recorder says so', async () => {
+describe('remote contributions', () => {
+  test('text and a voice note are stored once, and count as online attendance only if the recorder accepts them', async () => {
     const gatheringId = await told()
     await begun(gatheringId, 8)
     await recorder.call(attendance.putAttendance, {
@@ -283,7 +279,7 @@ describe('from the way', () => {
 })
 
 describe('minutes', () => {
-  test('proposals and papers are kept; papers that do not add up are refused with the sum', async () => {
+  test('proposals and ballot paper counts are stored, and inconsistent counts are rejected', async () => {
     const gatheringId = await told()
     await begun(gatheringId, 9)
     const vote = { itemId: randomUUID(), title: '通过方案', ballot: 'SECRET_PAPER' as const, agree: 7, against: 1, abstain: 0 }
@@ -305,7 +301,7 @@ describe('minutes', () => {
     }
   })
 
-  test('sent again after a lost answer, upon the version it made itself, the record is done and nothing happens twice', async () => {
+  test('resending the same record with the version it created changes nothing', async () => {
     const gatheringId = await told()
     await begun(gatheringId)
     const body = await recordFor(gatheringId)
@@ -319,7 +315,7 @@ describe('minutes', () => {
     expect(count).toBe(1)
   })
 
-  test('recorder and host sign each for themselves; written again it has to be signed again', async () => {
+  test('recorder and chair sign separately, and rewriting the record removes the signatures', async () => {
     const gatheringId = await told({ hostId: id(3) })
     await begun(gatheringId)
     const written = await write(gatheringId, { hostId: id(3), sign: true })
@@ -333,7 +329,7 @@ describe('minutes', () => {
     expect((await write(gatheringId, { hostId: id(3), minutes: '重写。' })).signatures).toEqual([])
   })
 
-  test('the secretary who hosted signs by confirming', async () => {
+  test('confirming also signs for a secretary who chaired the gathering', async () => {
     const gatheringId = await told()
     await begun(gatheringId)
     const { version } = await write(gatheringId, { sign: true })
@@ -346,7 +342,7 @@ describe('the record check', () => {
   const advice = async (gatheringId: string, by = secretary) =>
     (await by.call(recording.checkRecord, { params: at(gatheringId) })).items.map(({ about, sentence }) => `${about} ${sentence.zh}`)
 
-  test('says nothing of a plain record, and points at what is odd in sentences', async () => {
+  test('warns about unusual times, overlaps, copied content and missing parts, and is closed to superiors', async () => {
     const plain = await told()
     await begun(plain, 11, inDays(-5))
     await write(plain, { minutes: '七月的事情：修了水渠，栽了三百棵核桃苗，请了农科站的人来讲嫁接。', speeches: [], agenda: [] })
@@ -398,7 +394,7 @@ describe('a group leader', () => {
   const ofGroup = (more: Partial<Plan> = {}) =>
     planFor({ title: '党小组会', segments: [{ id: randomUUID(), kind: 'GROUP_MEETING' }], groupId: group.id, hostId: id(4), ...more })
 
-  test('calls, holds and records the meetings of the own group; the secretary confirms', async () => {
+  test("plans, holds and records their own group's meetings, which the secretary confirms", async () => {
     const gatheringId = randomUUID()
     const params = through(gatheringId)
     await leader.call(meetings.putGathering, { params, body: ofGroup() })
@@ -420,7 +416,7 @@ describe('a group leader', () => {
     expect(items.map((item) => item.id)).toEqual([gatheringId])
   })
 
-  test('reaches nothing else: no meeting of the branch, of another group, or of another kind', async () => {
+  test('cannot access branch meetings, or plan for another group or of another kind', async () => {
     const ofBranch = await told()
     expect(await leader.refusal(meetings.getGathering, { params: through(ofBranch) })).toMatchObject({ status: 404 })
     expect(await leader.refusal(meetings.getGathering, { params: at(ofBranch) })).toMatchObject({ status: 404 })

@@ -1,4 +1,4 @@
-/** The record check: gathers what stands elsewhere in the branch and lets the rules look. Nothing of it is kept. */
+/** The record check: compares a record with the branch's other records and returns advice. Stores nothing. */
 import { segmentKinds } from '#contract/party-life/meetings'
 import { type Context, type Node, sql } from '#platform'
 import { type Advice, earlierRecords, recordAdvice, textOf, whenHeld, within } from '#rules'
@@ -7,7 +7,10 @@ import { rosterRows, type Stored, stored } from './read.ts'
 import { signaturesOf } from './sign.ts'
 import { assertMay } from './states.ts'
 
-/** What is worth a second look before this record is confirmed. @throws DomainError NOT_FOUND, WRONG_STATE */
+/**
+ * Lists possible mistakes to review before the record is confirmed.
+ * @throws DomainError NOT_FOUND, WRONG_STATE
+ */
 export async function checkRecord(ctx: Context, organisation: Node, id: string): Promise<Advice[]> {
   const gathering = await stored(ctx, organisation, id)
   assertMay('check', gathering.state)
@@ -24,7 +27,7 @@ export async function checkRecord(ctx: Context, organisation: Node, id: string):
       ...gathering,
       now: ctx.now.toISOString(),
       when: whenHeld(gathering),
-      // Whoever confirms and hosted signs with it.
+      // If the caller chaired the gathering, confirming will also sign it.
       hostSigned: signed.some(({ as }) => as === 'HOST') || ctx.account.subjectId === gathering.hostId,
       segments: gathering.segments.map(({ kind }) => within(segmentKinds.words[kind])),
       resolutions: gathering.resolutions.length,
@@ -35,12 +38,12 @@ export async function checkRecord(ctx: Context, organisation: Node, id: string):
   )
 }
 
-/** SQL: other gatherings of the same organisation that were held. */
+/** SQL condition: another gathering of the same organisation that has started. */
 const others = ({ county, organisationId, id }: Stored) => sql`
   g.county = ${county} and g.organisation_id = ${organisationId} and g.id <> ${id}
   and g.state in ('IN_PROGRESS', 'DRAFT_MINUTES', 'CONFIRMED', 'ARCHIVED')`
 
-/** Gatherings at the same time at which the same people are marked present. */
+/** Lists the gatherings that overlap in time and have attendees in common with this one. */
 async function atTheSameTime(ctx: Context, gathering: Stored) {
   const rows = await ctx.query(sql<{ title: string; heldOn: string; names: string[] }>`
     select g.title, g.held_on, array(
@@ -54,7 +57,7 @@ async function atTheSameTime(ctx: Context, gathering: Stored) {
   return rows.filter(({ names }) => names.length > 0)
 }
 
-/** What was written about the last gatherings before this one. */
+/** Returns the text of the organisation's most recent other records. */
 async function otherTexts(ctx: Context, gathering: Stored) {
   const rows = await ctx.query(sql<Pick<Stored, 'title' | 'agenda' | 'speeches' | 'minutes'> & { heldOn: string }>`
     select g.title, g.held_on, g.agenda, g.speeches, g.minutes from meetings.gathering g
@@ -62,7 +65,7 @@ async function otherTexts(ctx: Context, gathering: Stored) {
   return rows.map(({ title, heldOn, ...written }) => ({ title, heldOn, text: textOf(written) }))
 }
 
-/** Files of this record whose very bytes, as they were sent, stand in another record. */
+/** Lists this record's files whose uploaded bytes also appear in another record. */
 function usedPhotos(ctx: Context, gathering: Stored) {
   return ctx.query(sql<{ name: string; title: string; heldOn: string }>`
     select distinct on (mine.id) mine.name, g.title, g.held_on from meetings.gathering g

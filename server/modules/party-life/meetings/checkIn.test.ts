@@ -1,4 +1,4 @@
-/** Given a meeting that has begun: who may sign in to it, how, how long a code lives, and what happens when a hundred come at once. */
+/** Tests check-in to a gathering: who may check in and how, code expiry, and concurrent requests. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
 import type { BodyIn } from '#contract/operation'
@@ -61,11 +61,11 @@ const written = (gatheringId: string) =>
         (select count(*)::int from meetings.attendance where gathering_id = ${gatheringId} and state like 'PRESENT%') as present`),
   )
 
-describe('by the code on the wall', () => {
+describe('check-in with the displayed code', () => {
   beforeEach(() => vi.useFakeTimers({ toFake: ['Date'] }))
   afterEach(() => vi.useRealTimers())
 
-  test('a code is good while it is shown and dead after sixty seconds', async () => {
+  test('a QR code is valid until its stated expiry, at most sixty seconds', async () => {
     const gatheringId = await begun('ONSITE')
     const { token, validUntil, url } = await codeOf(gatheringId)
     expect(url).toContain(token)
@@ -80,8 +80,7 @@ describe('by the code on the wall', () => {
     expect((await codeOf(gatheringId)).token).not.toBe(token)
   })
 
-  /** Seen to fail: there were no digits, and whoever could not scan typed sixteen letters of either case within half a minute. */
-  test('six digits can be typed for a minute and die after two; wrong ones are limited for each person and meeting', async () => {
+  test('a six-digit code lasts one to two minutes, and wrong attempts are limited per person and gathering', async () => {
     const gatheringId = await begun('ONSITE')
     const typed = (by: Person, token: string) => by.ask(signInToGathering, asked(gatheringId, by.memberId, { how: 'CODE', token }))
     const { digits } = await codeOf(gatheringId)
@@ -99,7 +98,7 @@ describe('by the code on the wall', () => {
     expect(await typed(person(3), token), 'by the picture').toMatchObject({ status: 200 })
   })
 
-  test('the code of another meeting, an invented one and none at all are refused', async () => {
+  test('a code from another gathering, an invented code and a missing code are rejected', async () => {
     const gatheringId = await begun('ONSITE')
     const { token } = await codeOf(await begun('ONSITE'))
     for (const given of [{ token }, { token: 'AAAAAAAAAAAAAAAA' }, { token: '长' }, {}]) {
@@ -110,8 +109,8 @@ describe('by the code on the wall', () => {
   })
 })
 
-describe('by oneself', () => {
-  test('online where the meeting allows it, once, and only for oneself', async () => {
+describe("a member's own check-in and leave", () => {
+  test('online check-in is idempotent, only for oneself, and rejected at on-site gatherings', async () => {
     const [hybrid, onsite] = [await begun('HYBRID'), await begun('ONSITE')]
     const first = await online(hybrid, person(0))
     expect(first).toMatchObject({ state: 'PRESENT_ONLINE', repeated: false })
@@ -127,7 +126,7 @@ describe('by oneself', () => {
     expect(await secretary.refusal(signInToGathering, asked(hybrid, person(1).memberId, { how: 'ONLINE' }))).toMatchObject({ status: 403 })
   })
 
-  test('not before it begins, not after the record is written, not at a meeting of others', async () => {
+  test('check-in is rejected before the start, after the record is written, and for people not on the roster', async () => {
     const early = await planned()
     expect(await person(0).refusal(signInToGathering, asked(early, person(0).memberId, { how: 'ONLINE' }))).toMatchObject({
       code: 'WRONG_STATE',
@@ -158,7 +157,7 @@ describe('by oneself', () => {
     })
   })
 
-  test('each reason for leave can be given, and is kept', async () => {
+  test('every leave reason is accepted and stored', async () => {
     const gatheringId = await planned()
     const one = person(0)
     for (const reason of leaveReasons) {
@@ -168,7 +167,7 @@ describe('by oneself', () => {
     }
   })
 
-  test('leave is asked for oneself, told to the secretary once, and given up by signing in', async () => {
+  test('leave is only for oneself, notifies the secretary once, and is cancelled by checking in', async () => {
     const gatheringId = await planned()
     const one = person(0)
     const params = { ...at(gatheringId), memberId: one.memberId }
@@ -198,8 +197,8 @@ describe('by oneself', () => {
   })
 })
 
-describe('all at once', () => {
-  test('a hundred who come together each get their own answer, one event and one audit row', async () => {
+describe('concurrent check-ins', () => {
+  test('a hundred members each get their own response, one event and one audit row', async () => {
     const gatheringId = await begun()
     const answers = await Promise.all(people.map((one) => online(gatheringId, one)))
     expect(answers.map((answer) => answer.memberId)).toEqual(people.map((one) => one.memberId))
@@ -212,7 +211,7 @@ describe('all at once', () => {
     expect(actors.map((row) => row.accountId).toSorted()).toEqual(people.map((one) => one.accountId).toSorted())
   })
 
-  test('the same person many times at once is one sign-in; the others are told it was done', async () => {
+  test('duplicate requests from one member check in once and report the rest as repeated', async () => {
     const gatheringId = await begun()
     const answers = await Promise.all(Array.from({ length: 30 }, () => online(gatheringId, person(0))))
     expect(answers.filter((answer) => !answer.repeated)).toHaveLength(1)
@@ -220,7 +219,7 @@ describe('all at once', () => {
     expect(await written(gatheringId)).toEqual({ events: 1, audits: 1, present: 1 })
   })
 
-  test('calls that are refused do not hurt those they arrived with', async () => {
+  test('rejected requests do not affect the others in their batch', async () => {
     const gatheringId = await begun()
     const calls = people
       .slice(0, 30)
@@ -236,7 +235,7 @@ describe('all at once', () => {
     expect(await written(gatheringId)).toEqual({ events: 10, audits: 10, present: 10 })
   })
 
-  test('a call that PostgreSQL itself refuses fails alone', async () => {
+  test('a request that violates a database constraint does not fail the rest of its batch', async () => {
     const gatheringId = await begun()
     const unlucky = person(5)
     const owner = openPool(testApp.url, 'owner', 1)

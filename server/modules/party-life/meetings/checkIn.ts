@@ -1,8 +1,8 @@
 /**
- * Signing in: the hot path. Requests that arrive together are committed together; each gets its own answer.
+ * Check-in to a gathering, the hot path. Concurrent requests are committed in one batch, and each gets its own response.
  *
- * Who cannot scan the code types six digits. A hundred people in the room need them short, so they are guarded by how often one may be wrong: ten times
- * for each person and gathering, then only the picture or the recorder helps. With two codes alive, that is one chance in fifty thousand.
+ * A member who cannot scan the QR code types six digits. The code must be short, so attempts are limited: after ten wrong ones per person
+ * and gathering, only the QR code or the recorder's roll call works. With two codes valid at a time, the chance of guessing is 1 in 50,000.
  */
 import { timingSafeEqual } from 'node:crypto'
 import type { z } from 'zod'
@@ -12,12 +12,12 @@ import { signedIn } from './confirmed.ts'
 import { notOnRoster, notYours } from './steps.ts'
 import type { State } from './states.ts'
 
-/** A code lives for its own half minute and the next: at most 60 seconds. */
+/** A QR token is valid in its own 30-second window and the next: at most 60 seconds. */
 const windowMilliseconds = 30_000
-/** Digits live for their own minute and the next: time enough to type them from the wall. */
+/** A six-digit code is valid in its own minute and the next, which leaves time to type it. */
 const digitsMilliseconds = 60_000
 const mostWrong = 10
-/** A gathering does not last longer. */
+/** Window for counting wrong attempts. No gathering lasts longer. */
 const wrongSeconds = 86_400
 
 function tokenFor(secrets: Secrets, gatheringId: string, window: number): string {
@@ -29,7 +29,7 @@ function digitsFor(secrets: Secrets, gatheringId: string, window: number): strin
   return String(number).padStart(6, '0')
 }
 
-/** The code to show on the wall now. */
+/** Returns the QR token and six-digit code to display now. */
 export function currentCode(secrets: Secrets, gatheringId: string, now: Date): { token: string; validUntil: string; digits: string } {
   const window = Math.floor(now.getTime() / windowMilliseconds)
   return {
@@ -87,7 +87,7 @@ interface Found {
   spent: boolean
 }
 
-/** Whose wrong digits are counted together: one person at one gathering. Null for who has not typed any. */
+/** Returns the rate limit key for one person at one gathering, or null if the request has no six-digit code. */
 const keyOf = (secrets: Secrets, call: SignIn): Buffer | null =>
   isTyped(call) ? secrets.passing('sign-in tries', `${call.params.memberId}:${call.params.gatheringId}`.toLowerCase()) : null
 
@@ -95,8 +95,8 @@ const tries = 'meetings.signIn'
 const spent = (ctx: Context) => isRateLimited(ctx, tries, sql<Buffer | null>`asked.tries`, mostWrong, wrongSeconds)
 
 /**
- * Refuses codes that are wrong, in memory. Of many digits that one person sends at once only those before the first wrong one are looked at: all others
- * count as wrong, or a thousand guesses in one moment would be one try.
+ * Checks the codes in memory and puts errors into `outcomes`. After a person's first wrong six-digit code, all their later ones in the
+ * batch are rejected too. Otherwise a thousand concurrent guesses would count as one attempt.
  */
 async function judgeCodes(ctx: Context, secrets: Secrets, calls: readonly SignIn[], outcomes: (Answer | DomainError | undefined)[]) {
   const wrong = new Map<string, Buffer>()
@@ -118,7 +118,10 @@ async function judgeCodes(ctx: Context, secrets: Secrets, calls: readonly SignIn
   }
 }
 
-/** Signs in a group of callers in one statement. @returns an answer or a refusal for each, in order */
+/**
+ * Checks in a batch of callers with one UPDATE.
+ * @returns a result or an error for each call, in order
+ */
 export async function signIn(ctx: Context, secrets: Secrets, calls: SignIn[]): Promise<(Answer | DomainError)[]> {
   const outcomes: (Answer | DomainError | undefined)[] = calls.map(({ params, caller }) => {
     if (caller.account?.subjectId !== params.memberId) return notYours()
@@ -130,7 +133,7 @@ export async function signIn(ctx: Context, secrets: Secrets, calls: SignIn[]): P
   const rows = await ctx.query(sql<{ n: number; at: string; heldOn: string | null }>`
     update meetings.attendance a set state = asked.state, leave_reason = null, confirmed_by = 'SELF', device_at = asked.device_at, confirmed_at = platform.now()
     from (${asking(secrets, open)}) asked
-    -- One by one by its key; joined, the planner would look through all gatherings of the organisation.
+    -- Look up each gathering by key. With a plain join, the planner scans all gatherings of the organisation.
     cross join lateral (
       select g.held_on, g.mode from meetings.gathering g where g.county = asked.county and g.id = asked.gathering_id
         and (g.organisation_id = asked.organisation_id) is true and g.state = 'IN_PROGRESS' offset 0) g
@@ -162,14 +165,17 @@ export async function signIn(ctx: Context, secrets: Secrets, calls: SignIn[]): P
 
 const stateBy = (how: SignIn['body']['how']) => (how === 'CODE' ? ('PRESENT_ONSITE' as const) : ('PRESENT_ONLINE' as const))
 
-/** SQL: what the callers ask for, a row each. */
+/** SQL relation with one row per request. */
 const asking = (secrets: Secrets, open: readonly { call: SignIn; n: number }[]) => sql`
   select * from unnest(${open.map((o) => o.call.node.county)}::text[], ${open.map((o) => o.call.params.gatheringId)}::uuid[],
     ${open.map((o) => o.call.node.id)}::uuid[], ${open.map((o) => o.call.params.memberId)}::uuid[],
     ${open.map((o) => stateBy(o.call.body.how))}::text[], ${open.map((o) => o.call.body.deviceAt)}::timestamptz[], ${open.map((o) => o.n)}::int[],
     ${open.map((o) => keyOf(secrets, o.call))}::bytea[]) as t(county, gathering_id, organisation_id, member_id, state, device_at, n, tries)`
 
-/** Why nothing was written for the rest. Asked afterwards, so that it sees what another call or another node wrote meanwhile. */
+/**
+ * Fills in the outcome of requests that updated no row. Runs as a second statement, so that it sees concurrent writes by other requests or
+ * servers.
+ */
 async function explain(
   ctx: Context,
   secrets: Secrets,
@@ -204,6 +210,6 @@ function explained(row: Found, call: SignIn, now: Date): Answer | DomainError {
   }
   if (row.mode === 'ONSITE' && call.body.how === 'ONLINE') return onsiteOnly()
   if (row.spent) return tooOften()
-  // It began between the two statements: the next try will do.
+  // The gathering started between the two statements, so a retry will succeed.
   return new DomainError('BUSY', { retryAfter: 1 })
 }

@@ -1,4 +1,4 @@
-/** Given a township's committee with seats: it holds its own meetings, as its branches hold theirs. */
+/** Tests the meetings that a township committee holds for its own seat holders. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { askLeave, putAttendance } from '#contract/party-life/attendance'
@@ -58,8 +58,7 @@ const plan = (kind: 'COMMITTEE_MEETING' | 'THEME_DAY' | 'THEORY_STUDY', at = new
   plannedStart: at,
 })
 
-// Was: nobody could plan anything there, and no sentence said why.
-test('its clerk plans, those in office are told wherever they belong, and one of them confirms the record', async () => {
+test('the clerk plans a meeting, seat holders from any branch are notified, and one of them confirms the record', async () => {
   const params = { organisationId: organisationId(), gatheringId: randomUUID() }
   expect((await clerk.ask(meetings.putGathering, { params, body: plan('COMMITTEE_MEETING') })).body).toMatchObject({
     code: 'KIND_NOT_APPLICABLE',
@@ -74,13 +73,13 @@ test('its clerk plans, those in office are told wherever they belong, and one of
   expect(roster.map((row) => row.memberId).sort()).toEqual([...seated].sort())
   expect((await member.call(listNotifications)).items.map(({ title }) => title.zh)).toContain('会议通知：党委会')
 
-  // The page of the meeting opens in the post that the seat brings.
+  // A seat comes with a post that can open the meeting.
   const { posts } = await member.call(me)
   expect(posts.find((post) => post.organisationId === organisationId())?.roleName.zh).toBe('班子成员')
   const asSeated = member.as(posts.find((post) => post.organisationId === organisationId())?.id ?? '')
   expect((await asSeated.call(meetings.getGathering, { params })).title).toBe('党委会')
   await asSeated.call(askLeave, { params: { ...params, memberId }, body: { reason: 'WORK_DUTY' } })
-  // Was: nobody heard of it; only secretaries and recorders of branches did.
+  // The committee's clerk is notified of leave requests.
   expect((await clerk.call(listNotifications)).items.map(({ kind }) => kind)).toContain('meetings.leave')
 
   const held = { organisationId: organisationId(), gatheringId: randomUUID() }
@@ -101,14 +100,14 @@ test('its clerk plans, those in office are told wherever they belong, and one of
     resolutions,
     version,
   }
-  // Was: a committee admitted members by the article on branches, and a branch decided on cadres.
+  // Only branches vote on admissions.
   const admission = { ...record, resolutions: [{ ...vote, kind: 'ADMISSION' as const }] }
   expect(await clerk.refusal(putRecord, { params: held, body: admission })).toMatchObject({ fields: [{ path: 'body.resolutions.0.kind' }] })
   const written = await clerk.call(putRecord, { params: held, body: record })
   expect(written.confirmers.map(({ name }) => name)).toContain('白世志')
   expect(await clerk.refusal(confirmGathering, { params: held, body: { version: written.version } })).toMatchObject({ code: 'SAME_PERSON' })
   const confirmed = await asSeated.call(confirmGathering, { params: held, body: { version: written.version } })
-  // Was: 有效, by the article on committees of branches.
+  // The quorum rule for branch committees does not apply here.
   expect(confirmed).toMatchObject({
     state: 'CONFIRMED',
     verdicts: [{ valid: true, eligible: 3, ruleId: null, reads: 'NO_MINIMUM' }],
@@ -118,7 +117,7 @@ test('its clerk plans, those in office are told wherever they belong, and one of
     ],
   })
 
-  // Was: those with a seat were asked to agree and could not; who could, above, never heard of it.
+  // The approval request goes to the superior, because seat holders cannot approve amendments.
   const above = await testApp.signIn('COMMITTEE_ADMIN', '甲县委')
   const amendment = {
     params: { ...held, amendmentId: randomUUID() },
@@ -130,18 +129,17 @@ test('its clerk plans, those in office are told wherever they belong, and one of
     (await person.call(listNotifications)).items.filter(({ kind }) => kind === 'identity.toAgree').length
   expect([await asked(above), await asked(member)]).toEqual([1, 0])
 
-  // Whoever leaves the seat reads there no more.
+  // A member who loses the seat loses access.
   await seat(seated.slice(1))
   expect((await asSeated.ask(meetings.getGathering, { params })).status).toBe(403)
 })
 
-test('the records of its branches stay theirs', async () => {
+test('the clerk cannot plan a gathering for a branch', async () => {
   const params = { organisationId: testApp.node('甲村党支部').id, gatheringId: randomUUID() }
   expect(await clerk.refusal(meetings.putGathering, { params, body: plan('THEME_DAY') })).toMatchObject({ status: 403 })
 })
 
-// Was: it had no kind of its own, and the clerk could not say what was studied.
-test('the theory study group is that of the committee, and its clerk says what is studied', async () => {
+test('only a committee can hold theory study, and its clerk sets the study plan', async () => {
   const params = { organisationId: organisationId(), gatheringId: randomUUID() }
   await clerk.call(meetings.putGathering, { params, body: plan('THEORY_STUDY') })
   expect((await clerk.call(meetings.notifyGathering, { params })).roster.every(({ memberId }) => seated.includes(memberId))).toBe(true)
@@ -153,8 +151,7 @@ test('the theory study group is that of the committee, and its clerk says what i
   expect(refused.body).toMatchObject({ code: 'KIND_NOT_APPLICABLE' })
 })
 
-// Was: whoever had a seat in the committee read what every branch below had recorded, also of its committee.
-test('a seat in the committee opens its own meetings, and none of the branches below', async () => {
+test("a committee seat gives access to the committee's meetings but not to those of its branches", async () => {
   const asSeated = await testApp.signIn('GUEST', '甲镇党委', { memberId: seated[2] ?? '' })
   const secretary = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部')
   const own = { organisationId: organisationId(), gatheringId: randomUUID() }
@@ -170,8 +167,7 @@ test('a seat in the committee opens its own meetings, and none of the branches b
   expect((await asSeated.ask(putFeed, { params: { feedId: randomUUID() }, body: feed })).status).toBe(404)
 })
 
-// Was: from above somebody of another town was seated, whom no meeting of the committee expected and no notice reached.
-test('a seat is for whoever belongs to the committee or below it', async () => {
+test("a member from outside the committee's subtree cannot be given a seat", async () => {
   const above = await testApp.signIn('ORG_DEPARTMENT', '省委')
   const elsewhere = await testApp.addMembers('丙村党支部', 1)
   const refused = await above.refusal(putChange, term(elsewhere))

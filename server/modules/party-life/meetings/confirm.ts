@@ -1,4 +1,4 @@
-/** Confirming by a second person, and filing. */
+/** Confirmation of a record by a second person, and archiving. */
 import { domainError, type Context, relation, DomainError, sql } from '#platform'
 import { decidersAt, type Heads, headsOf, verdictOn } from '#rules'
 import { digest, digestInWords, mustBeAsConfirmed } from './digest.ts'
@@ -9,7 +9,7 @@ import { mustSaySomething, putSignature } from './sign.ts'
 import { assertMay } from './states.ts'
 import { set } from './steps.ts'
 
-/** Writes down whether each part is valid, and how many were there; from then on only a correction changes it. */
+/** Stores each segment's verdict and the attendance counts. After this, only an amendment changes them. */
 export async function fixVerdicts(ctx: Context, gathering: Stored, counted: Heads) {
   const { county, id, segments } = gathering
   const deciders = decidersAt(gathering)
@@ -31,7 +31,10 @@ const givenBack = () =>
     'This record was given back to be corrected; it can be confirmed once it is written again.',
   )
 
-/** Confirms the record, by somebody who changed no part of it (`contributors.ts`); fixes verdicts, counts and digest. The host who confirms signs with it. */
+/**
+ * Confirms the record and stores its verdicts, counts and digest. The caller must not have contributed to it (`contributors.ts`). If the
+ * caller chaired the gathering, this also signs it.
+ */
 export async function confirm(ctx: Context, organisation: MeetingScope, id: string, version: number): Promise<void> {
   const { county } = organisation
   const gathering = await stored(ctx, organisation, id, true)

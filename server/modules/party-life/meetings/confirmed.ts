@@ -1,4 +1,4 @@
-/** What is on record, as the duties and the overview read it: confirmed segments, one row each. */
+/** Queries over confirmed records, used by other modules such as duties and overview. */
 import type { segmentKinds } from '#contract/party-life/meetings'
 import { ofMembership } from '#contract/roles'
 import { type Context, sql } from '#platform'
@@ -12,7 +12,7 @@ export interface HeldSegment {
   kind: (typeof segmentKinds)[number]
   heldOn: string
   valid: boolean
-  /** No rule states how many must come, and few did. */
+  /** True if attendance was low and no rule sets a quorum. */
   few: boolean
   lateEntry: boolean
 }
@@ -36,13 +36,13 @@ export async function heldSegments(
 interface Passed {
   heldOn: string
   title: string
-  /** With a vote: expected, present, and in favour. */
+  /** Numbers of voting members who were expected, present and in favour. */
   eligible: number
   present: number
   agree: number
 }
 
-/** Resolutions that confirmed meetings of all members have passed on this day (Asia/Shanghai) or later, the oldest first. */
+/** Lists the resolutions passed by confirmed general meetings on or after a day (Asia/Shanghai), oldest first. */
 export const passedSince = (ctx: Context, county: string, organisationId: string, day: string): Promise<Passed[]> =>
   ctx.query(sql<Passed>`
     select g.held_on, r.title, r.eligible, r.present, r.agree from meetings.gathering g
@@ -51,7 +51,7 @@ export const passedSince = (ctx: Context, county: string, organisationId: string
       and exists (select from meetings.segment s where s.county = g.county and s.gathering_id = g.id and s.kind = 'GENERAL_MEETING')
     order by g.held_on, g.actual_start, g.confirmed_at, g.id, r.ordinality`)
 
-/** The last day on which a confirmed record has somebody present; null without one. */
+/** Returns the last day on which a confirmed record shows the member present, or null. */
 export const lastAttended = async (ctx: Context, county: string, memberId: string): Promise<string | null> =>
   (
     await ctx.get(sql<{ day: string | null }>`
@@ -60,8 +60,8 @@ export const lastAttended = async (ctx: Context, county: string, memberId: strin
   ).day
 
 /**
- * Since when each of these organisations keeps its records here: the day its first office was given, or an earlier one of which a record was made in
- * time. Those that have not come yet are left out.
+ * Returns the day on which each organisation started using the platform: its first officer post, or its first gathering recorded on time if
+ * that is earlier. Omits organisations that have not started.
  */
 export async function recordsFrom(ctx: Context, organisations: readonly { county: string; id: string }[]): Promise<Map<string, string>> {
   const rows = await ctx.query(sql<{ id: string; day: string }>`
@@ -75,10 +75,9 @@ export async function recordsFrom(ctx: Context, organisations: readonly { county
   return new Map(rows.map(({ id, day }) => [id, day]))
 }
 
-/** What a person's own sign-in emits: `data.heldOn` is the day it counts on, null while the gathering has none. */
+/** Event type of a member's own check-in. `data.heldOn` is the day it counts for, or null if the gathering has none yet. */
 export const signedIn = 'meetings.attendance.signedIn'
 
-/** What is said about a gathering in one line. */
 export interface AboutGathering {
   id: string
   title: string
@@ -100,7 +99,7 @@ export async function aboutGatherings(
   return new Map(rows.map((row) => [row.id, row]))
 }
 
-/** The gatherings confirmed last in the whole house, oldest of them first. */
+/** Lists the most recently confirmed gatherings across the platform, oldest first. */
 export async function lastConfirmed(ctx: Context, limit: number) {
   const rows = await ctx.query(sql<{
     id: string

@@ -1,4 +1,7 @@
-/** Patrol mode: what members on the way say to a gathering, and what the recorder makes of it. */
+/**
+ * Remote contributions (patrol mode): text or voice notes that absent members send to a gathering. The recorder decides whether they count
+ * as attendance.
+ */
 import type { z } from 'zod'
 import type { putContribution } from '#contract/party-life/attendance'
 import type * as contract from '#contract/party-life/meetings'
@@ -23,7 +26,7 @@ const shown = ({ fileId, fileName, mediaType, ...row }: Row): Contribution => ({
   file: fileId === null ? null : { fileId, name: fileName ?? '', mediaType: mediaType ?? '' },
 })
 
-/** What was said from the way, in the order it arrived. */
+/** Lists a gathering's contributions in the order received. */
 export async function contributionsTo(ctx: Context, county: string, gatheringId: string): Promise<Contribution[]> {
   const rows = await ctx.query(sql<Row>`
     select ${columns} from meetings.contribution c left join platform.file f on f.id = c.file_id
@@ -31,7 +34,10 @@ export async function contributionsTo(ctx: Context, county: string, gatheringId:
   return rows.map(shown)
 }
 
-/** Keeps what somebody said; the same once more is kept once. @throws DomainError WRONG_STATE, NOT_ON_ROSTER, INVALID, ID_TAKEN */
+/**
+ * Stores the caller's contribution. Idempotent.
+ * @throws DomainError WRONG_STATE, NOT_ON_ROSTER, INVALID, ID_TAKEN
+ */
 export async function contribute(ctx: Context, organisation: Node, gatheringId: string, id: string, input: Input): Promise<Contribution> {
   const { county, id: nodeId, path } = organisation
   const { text, fileId, deviceAt } = input
@@ -68,7 +74,7 @@ export async function contribute(ctx: Context, organisation: Node, gatheringId: 
   return one(ctx, county, id)
 }
 
-/** Words of one member to one gathering: more would fill its record. */
+/** Maximum contributions per member and gathering, so that one member cannot flood the record. */
 const mostOfOne = 20
 const enough = () =>
   new DomainError('TOO_MANY_ATTEMPTS', {
@@ -93,7 +99,10 @@ async function checkFile(ctx: Context, fileId: string | null): Promise<void> {
     throw validationError('INVALID', 'body.fileId', '没有找到这段录音，请重新发送。', 'There is no such recording of yours; send it again.')
 }
 
-/** The recorder decides: it counts as present online, or it does not. Somebody in the room stays there. @throws DomainError NOT_FOUND, WRONG_STATE */
+/**
+ * Records whether a contribution counts as online attendance. Does not change a member who is present on site.
+ * @throws DomainError NOT_FOUND, WRONG_STATE
+ */
 export async function decide(ctx: Context, organisation: Node, gatheringId: string, id: string, counts: boolean): Promise<void> {
   const { county } = organisation
   const gathering = await stored(ctx, organisation, gatheringId, true)

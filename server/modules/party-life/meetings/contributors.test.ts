@@ -1,8 +1,6 @@
 /**
- * Whoever changed any part of a record does not confirm it, from whatever account, post or phone; there is always somebody who may, and they are told.
- *
- * Seen to fail as the platform was: a secretary corrected the roll and confirmed alone; so did a recorder from a second account with a
- * secretary's post; where the secretary had written the record nobody could confirm it, and nobody was told.
+ * Tests separation of duties for records. A person who changed any part of a record cannot confirm it, from any account, post or device.
+ * Another person who can confirm it is always found and notified.
  */
 import { randomUUID } from 'node:crypto'
 import { setTimeout as pause } from 'node:timers/promises'
@@ -30,7 +28,7 @@ type Params = { organisationId: string; gatheringId: string }
 beforeAll(async () => {
   testApp = await createTestApp()
   ids = await testApp.addMembers(branch, 3)
-  // Whoever registered them looks after the branch no longer.
+  // End the post that the test setup used to register the members.
   await testApp.inside((ctx) =>
     ctx.query(sql`update platform.post set until_day = current_date - 1 where node_id = ${testApp.node(branch).id}`),
   )
@@ -58,7 +56,7 @@ const toldTo = async (person: Person, { gatheringId }: Params) => {
   return items.filter(({ href, title }) => href.includes(gatheringId) && title.zh.startsWith('请您确认')).length
 }
 
-test('a secretary who corrected the roll does not confirm; the refusal and the page name who may, and they are told', async () => {
+test('a secretary who changed attendance cannot confirm, and the next confirmer is named and notified', async () => {
   const { params } = await beginThemeDay(recorder, testApp.node(branch))
   await write(recorder, params)
   expect(await see(params, secretary)).toMatchObject({ may: expect.arrayContaining(['confirm']), confirmers: [{ name: '李阿普' }] })
@@ -77,12 +75,11 @@ test('a secretary who corrected the roll does not confirm; the refusal and the p
     state: 'CONFIRMED',
     confirmedByName: '周丽萍',
   })
-  // Seen to fail: who had been asked was asked for ever, whoever had confirmed.
+  // Confirming retracts all requests to confirm.
   expect([await toldTo(secretary, params), await toldTo(committee, params)]).toEqual([0, 0])
 })
 
-// Was: the record of a committee was confirmed by the one whom it calls absent.
-test('whoever was not there does not confirm what was said there', async () => {
+test('a person marked absent cannot confirm the record', async () => {
   const { params } = await beginThemeDay(recorder, testApp.node(branch))
   await write(recorder, params)
   expect(await toldTo(secretary, params)).toBe(1)
@@ -92,8 +89,7 @@ test('whoever was not there does not confirm what was said there', async () => {
   expect([await toldTo(secretary, params), await toldTo(committee, params)]).toEqual([0, 1])
 })
 
-// Was: whoever found something wrong could only confirm it all the same, or write it anew and lose the right to confirm.
-test('a record is given back with a word what is wrong, and comes again when it is written again', async () => {
+test('a record returned with a reason cannot be confirmed until it is rewritten', async () => {
   const { params } = await beginThemeDay(recorder, testApp.node(branch))
   await write(recorder, params)
   const asked = async () =>
@@ -102,7 +98,7 @@ test('a record is given back with a word what is wrong, and comes again when it 
   expect(await recorder.refusal(giveRecordBack, back)).toMatchObject({ code: 'SAME_PERSON' })
   await secretary.call(giveRecordBack, back)
   await secretary.call(giveRecordBack, back)
-  // Was: 今天 looked through the newest notices only, and what waited longest was gone.
+  // The request must stay on the Today page (今天) even after many newer notifications.
   await testApp.inside(async (ctx) => {
     const word = { zh: '新', en: 'new' }
     const news = { accountId: recorder.accountId, kind: 'a.word', title: word, body: word, because: word, href: '/' }
@@ -113,7 +109,7 @@ test('a record is given back with a word what is wrong, and comes again when it 
   })
   expect(await asked()).toMatchObject([{ body: { zh: '李阿普：结束时间不对' }, href: expect.stringMatching(/\/record$/) as string }])
   expect(await toldTo(secretary, params)).toBe(0)
-  // Was: it could be confirmed unchanged all the same, and a mark on the roll took the objection away and asked for that again.
+  // An attendance change does not count as rewriting the record.
   await mark(recorder, params, id(2), 'PRESENT_ONSITE')
   expect([(await asked()).length, await toldTo(secretary, params)]).toEqual([1, 0])
   expect(await see(params, secretary)).toMatchObject({ may: expect.not.arrayContaining(['confirm']), givenBack: true, confirmers: [] })
@@ -123,7 +119,7 @@ test('a record is given back with a word what is wrong, and comes again when it 
   expect(await secretary.call(confirmGathering, await confirmation(params))).toMatchObject({ state: 'CONFIRMED' })
 })
 
-test('in a branch of three the recorder confirms what the secretary wrote, and nobody above is asked', async () => {
+test('the recorder confirms a record written by the secretary, and the superior is not asked', async () => {
   const { params } = await beginThemeDay(secretary, testApp.node(branch))
   await mark(secretary, params, id(2), 'PRESENT_ONSITE')
   await write(secretary, params)
@@ -132,7 +128,7 @@ test('in a branch of three the recorder confirms what the secretary wrote, and n
   expect(await recorder.call(confirmGathering, await confirmation(params))).toMatchObject({ state: 'CONFIRMED' })
 })
 
-test('two accounts of one person are one person', async () => {
+test('two accounts of the same member count as one person', async () => {
   const { params } = await beginThemeDay(recorder, testApp.node(branch))
   await write(recorder, params)
   const second = await testApp.signIn('BRANCH_SECRETARY', branch, { name: '白云芬', memberId: id(1) })
@@ -140,8 +136,8 @@ test('two accounts of one person are one person', async () => {
   expect((await see(params)).confirmers.map(({ name }) => name)).toEqual(['李阿普'])
 })
 
-// Was: a secretary whose post was given to a number that is not in their file signed in with the one that is, and confirmed their own record.
-test('an account without a record and one of the same name with a record are one person', async () => {
+// This happens when a post was granted to a phone number that is not in the member's file.
+test('an account without a member file and a member account of the same name count as one person', async () => {
   const unknown = await testApp.signIn('BRANCH_SECRETARY', branch, { name: '白云芬' })
   const { params } = await beginThemeDay(unknown, testApp.node(branch))
   await write(unknown, params)
@@ -150,7 +146,7 @@ test('an account without a record and one of the same name with a record are one
   await testApp.inside((ctx) => ctx.query(sql`update platform.post set until_day = current_date - 1 where id = ${unknown.postId}`))
 })
 
-test('marking oneself before it is written, and saying again what stands there already, is no change of the record', async () => {
+test('marking oneself before the record is written, or repeating an existing mark, still allows confirming', async () => {
   const { params } = await beginThemeDay(recorder, testApp.node(branch))
   await mark(recorder, params, id(2), 'PRESENT_ONSITE')
   await mark(secretary, params, id(0), 'PRESENT_ONSITE')
@@ -159,16 +155,15 @@ test('marking oneself before it is written, and saying again what stands there a
   expect(await secretary.call(confirmGathering, await confirmation(params))).toMatchObject({ state: 'CONFIRMED' })
 })
 
-// Was: an absent secretary marked himself present in a record that was one short, and confirmed it alone.
-test('marking oneself in a written record is a change of it', async () => {
+// Otherwise an absent secretary could complete the quorum and then confirm alone.
+test('marking oneself after the record is written prevents confirming', async () => {
   const { params } = await beginThemeDay(recorder, testApp.node(branch))
   await write(recorder, params)
   await mark(secretary, params, id(0), 'PRESENT_ONSITE')
   expect(await secretary.refusal(confirmGathering, await confirmation(params))).toMatchObject({ code: 'SAME_PERSON' })
 })
 
-// Was: whoever sent record and confirmation in one moment confirmed their own minutes.
-test('a confirmation that arrives while the record is being written finds whose it is', async () => {
+test('the author cannot confirm by sending the confirmation while the record is being written', async () => {
   const { params } = await beginThemeDay(secretary, testApp.node(branch))
   await write(secretary, params)
   const { version } = await see(params)
@@ -187,7 +182,7 @@ test('a confirmation that arrives while the record is being written finds whose 
   expect(refused).toMatchObject({ code: 'SAME_PERSON' })
 })
 
-test('what was changed without a network and arrives later counts alike', async () => {
+test('an offline change that is synced later also prevents confirming', async () => {
   const { params } = await beginThemeDay(recorder, testApp.node(branch))
   await write(recorder, params)
   const now = new Date().toISOString()
@@ -198,8 +193,7 @@ test('what was changed without a network and arrives later counts alike', async 
   expect(await secretary.refusal(confirmGathering, await confirmation(params))).toMatchObject({ code: 'SAME_PERSON' })
 })
 
-/** Seen to fail: only posts confirmed, and a branch whose secretary wrote the minutes waited for its township. */
-test('where the secretary alone holds a post, another of the branch committee confirms, is named and told; a member without a seat does not', async () => {
+test('if the secretary is the only officer, a branch committee member is asked to confirm, but an ordinary member cannot', async () => {
   const small = testApp.node('乙村党支部')
   const [first = '', second = '', third = ''] = await testApp.addMembers(small, 3)
   await testApp.inside(async (ctx) => {
@@ -238,7 +232,7 @@ test('where the secretary alone holds a post, another of the branch committee co
   expect(await see(params, seated)).toMatchObject({ may: expect.arrayContaining(['confirm']) })
   expect(await seated.call(confirmGathering, await confirmation(params, alone))).toMatchObject({ confirmedByName: '李小河' })
 
-  // What was confirmed is corrected by two who hold a post: a seat in the committee confirms, and does no more.
+  // An amendment needs two officers. A committee seat allows confirming, but not approving an amendment.
   const corrected = { params: { ...params, amendmentId: randomUUID() }, body: { field: 'place' as const, new: '村委会', reason: '写错了' } }
   expect(await alone.refusal(amendGathering, corrected)).toMatchObject({ code: 'AGREEMENT_NEEDED' })
   expect((await Promise.all([seated, other, committee].map((one) => one.call(listAgreements)))).map(({ others }) => others.length)).toEqual(
@@ -246,8 +240,7 @@ test('where the secretary alone holds a post, another of the branch committee co
   )
 })
 
-// Was: 今天 showed it as waiting for confirmation to whoever had written it, and to whoever had given it back.
-test('in the list of a branch a record waits for whoever confirms it, and for nobody while it is given back', async () => {
+test('the list offers confirmation only to a confirmer, and not while the record is returned', async () => {
   const { params } = await beginThemeDay(recorder, testApp.node(branch))
   const waits = () =>
     Promise.all(

@@ -1,6 +1,6 @@
 /**
- * Who changed any part of a record: whoever wrote it, marked others on the roll, or let a guest in. None of them confirms it, nor does anybody who
- * was not there; it is up to the others of the branch, or to its superior where none is left, and those are told.
+ * Separation of duties for records. A contributor is a person who wrote the record, marked another person's attendance or admitted a guest.
+ * Contributors and absent members cannot confirm it. The branch's remaining confirmers are notified, or the superior's if there are none.
  */
 import { holds, ofMembership } from '#contract/roles'
 import { another, isSeated, type Other, listAlternateApprovers } from '#modules/directory/organisations'
@@ -10,34 +10,37 @@ import { type ListRow, type Stored, stored } from './read.ts'
 import { assertMay } from './states.ts'
 import { set } from './steps.ts'
 
-/** The hands of a gathering, locked, with the caller's among them. */
+/** Returns the gathering's contributor accounts (`hands`) plus the caller. The gathering must be locked. */
 export const withHand = (ctx: Context, { hands }: Pick<Stored, 'hands'>): string[] => [...new Set([...hands, ctx.account.id])]
 
 type Held = Pick<Stored, 'id' | 'hands' | 'recorderAccountId'>
 
-/** Who may not confirm it. Whoever is marked as away has not heard what it says. */
+/** Returns the people who may not confirm: contributors, and absent members, who cannot know whether the record is right. */
 const notOf = ({ county }: MeetingScope, { id, hands, recorderAccountId }: Held): Contributors => ({
   accounts: recorderAccountId === null ? hands : [...hands, recorderAccountId],
   subjects: sql`array(select r.member_id from meetings.attendance r
     where r.county = ${county} and r.gathering_id = ${id} and r.state in ('ABSENT', 'LEAVE', 'EXCUSED_LONG_TERM'))`,
 })
 
-/** Was it given back, and not written again since? Where the branch has ended nobody is left to write it. */
+/**
+ * Returns whether the record was returned for correction and not yet rewritten. Always false for a dissolved branch, which cannot rewrite
+ * it.
+ */
 export const isGivenBack = ({ ended }: MeetingScope, { recordHash }: Pick<Stored, 'recordHash'>): boolean =>
   !ended && recordHash?.length === 0
 
-/** Whose turn it is to confirm. */
+/** Lists the people who can confirm the record now. */
 export const confirmersOf = async (ctx: Context, branch: MeetingScope, gathering: Held & Pick<Stored, 'recordHash'>): Promise<Other[]> =>
   isGivenBack(branch, gathering) ? [] : listAlternateApprovers(ctx, branch, 'confirm:gathering', notOf(branch, gathering))
 
-/** May the caller confirm it, in the post they act in? */
+/** Returns whether the caller can confirm the record in their current post. */
 export const mayConfirm = async (ctx: Context, branch: MeetingScope, others: readonly Other[]): Promise<boolean> => {
   const { account, post } = ctx.caller
   if (post === null || !holds(post.role, 'confirm:gathering') || !others.some(({ accountId }) => accountId === account?.id)) return false
   return !ofMembership.includes(post.role) || isSeated(ctx, branch.id)
 }
 
-/** Does this record wait for the caller, where they work? */
+/** Returns whether a record of the caller's own organisation awaits their confirmation. */
 export async function waitsForMe(ctx: Context, { id, state, organisationId }: ListRow): Promise<boolean> {
   const { node } = ctx.post
   if (state !== 'DRAFT_MINUTES' || organisationId !== node.id) return false
@@ -45,8 +48,8 @@ export async function waitsForMe(ctx: Context, { id, state, organisationId }: Li
 }
 
 /**
- * Who may not confirm this gathering; nobody, unless it waits for confirmation. Locks it first and looks at its state then: a record may be on its way in
- * the same moment, by whoever asks.
+ * Returns the people who may not confirm this gathering, or none if it does not await confirmation. Locks the row before checking its
+ * state, because the caller may be writing the record concurrently.
  */
 export async function handsIn(ctx: Context, branch: MeetingScope, gatheringId: string): Promise<Contributors> {
   const gathering = await ctx.find(sql<Held & Pick<Stored, 'state'>>`
@@ -56,7 +59,7 @@ export async function handsIn(ctx: Context, branch: MeetingScope, gatheringId: s
   return another(ctx, branch, 'confirm:gathering', notOf(branch, gathering))
 }
 
-/** Tells those whose turn it is to confirm, each once; nobody else is asked any more. Nobody is while it is given back. */
+/** Notifies each current confirmer once and retracts the requests sent to others. Does nothing while the record is returned. */
 export async function tellConfirmers(ctx: Context, branch: MeetingScope, gathering: Stored): Promise<void> {
   if (isGivenBack(branch, gathering)) return
   const others = await confirmersOf(ctx, branch, gathering)
@@ -79,7 +82,7 @@ export async function tellConfirmers(ctx: Context, branch: MeetingScope, gatheri
   })
 }
 
-/** Asks for every confirmation that is waited for at these branches: records that came from elsewhere have asked nobody yet. */
+/** Notifies the confirmers of all unconfirmed records in these branches. For records that were inserted directly, without notifications. */
 export async function askConfirmers(ctx: Context, branches: readonly Node[]): Promise<void> {
   for (const branch of branches) {
     const waiting = await ctx.query(sql<{ id: string }>`
@@ -88,15 +91,15 @@ export async function askConfirmers(ctx: Context, branches: readonly Node[]): Pr
   }
 }
 
-/** Under what they are told. */
+/** Deduplication keys of the notifications. */
 const toConfirm = (gatheringId: string) => `meetings.toConfirm:${gatheringId}`
 const toCorrect = (gatheringId: string) => `meetings.toCorrect:${gatheringId}`
 
-/** It is confirmed: nobody is asked any more. */
+/** Retracts all requests to confirm or correct the record. */
 export const askNobody = (ctx: Context, gatheringId: string) => retractNotifications(ctx, [toConfirm(gatheringId), toCorrect(gatheringId)])
 
 /**
- * Gives the record back to whoever wrote it, with a word what is wrong; twice is once. Until it is written again nobody is asked to confirm it.
+ * Returns the record to its author with a reason. It cannot be confirmed until it is rewritten. Idempotent.
  * @throws DomainError WRONG_STATE, STALE_VERSION
  */
 export async function giveBack(
@@ -109,7 +112,7 @@ export async function giveBack(
   if (isGivenBack(branch, gathering) && version < gathering.version) return
   assertMay('giveBack', gathering.state)
   if (version !== gathering.version) throw new DomainError('STALE_VERSION')
-  // Whoever finds it right as it is may send the same once more.
+  // Clearing the hash lets the author resubmit the same content if they find it correct.
   await set(ctx, gathering, { recordHash: '' })
   await askNobody(ctx, id)
   const { name } = ctx.account

@@ -1,4 +1,4 @@
-/** Given the whole demo as `npm start` makes it: what must never be false of records holds for the history that was written set-based. */
+/** Checks record invariants on the demo data that `npm start` creates, because that data is inserted in bulk. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { type TestApp, createTestApp } from '#test-app'
 import { checkIdentityNumber, dayOf, nationalDefault, headsOf, verdictOn } from '#rules'
@@ -8,7 +8,7 @@ import { modules } from '../../../modules.ts'
 import { seedDemo } from '../../../seed.ts'
 import { spellPerson } from '#modules/directory/areas'
 
-/** What duties and the overview compute from these is tested with them. */
+/** The modules to seed. Data derived by duties and overview is tested in those modules. */
 const written = ['areas', 'organisations', 'members', 'meetings', 'floating', 'identity']
 
 let testApp: TestApp
@@ -29,7 +29,7 @@ const one = <Row>(query: RawBuilder<Row>) => testApp.inside((ctx) => ctx.get(que
 const village = demoId('branch', '隔界村')
 
 describe('members', () => {
-  test('about thirty thousand in about sixteen hundred branches, and eleven in 隔界村 with a committee', async () => {
+  test('there are about 30,000 members in about 1,600 branches, and 隔界村 has eleven and a committee', async () => {
     const { members, branches } = await one(sql<{ members: number; branches: number }>`
       select count(*)::int as members, count(distinct organisation_id)::int as branches from members.member`)
     expect(members).toBeGreaterThan(27_000)
@@ -43,7 +43,7 @@ describe('members', () => {
     expect(seats.map(({ role, name }) => `${role} ${name}`)).toEqual(['书记 李阿普', '组织委员 白云芬', '宣传委员 陶正学'])
   })
 
-  test('identity numbers are valid, of nobody, and each one only once; masks and hashes belong to them', async () => {
+  test('identity numbers are valid, fictitious and unique, with matching masks and hashes', async () => {
     const sealed = await rows(sql<{ identity: Buffer; hash: Buffer; masked: string; bornOn: string }>`
       select identity_sealed as identity, identity_hash as hash, identity_masked as masked, born_on as "bornOn" from members.member
       where ('x' || right(id::text, 2))::bit(8)::int % 16 = 0`)
@@ -62,7 +62,7 @@ describe('members', () => {
     expect(await rows(sql`select id from members.member where phone_masked !~ '^(100|199)[*]{4}[0-9]{4}$'`)).toEqual([])
   })
 
-  test('names are spelt as the search spells them, and dates agree', async () => {
+  test('stored pinyin matches the search spelling, and dates are consistent', async () => {
     const named = await rows(
       sql<{ name: string; pinyin: string; initials: string }>`select name, pinyin, initials from members.member limit 500`,
     )
@@ -74,7 +74,7 @@ describe('members', () => {
     ).toEqual([])
   })
 
-  test('everybody has one open affiliation, to the branch on record, and tallies equal what they count', async () => {
+  test('each member has an open affiliation to their branch, and tallies match the member rows', async () => {
     expect(
       await rows(sql`
       select m.id from members.member m left join members.affiliation a on a.county = m.county and a.member_id = m.id and a.valid_to is null
@@ -94,7 +94,7 @@ describe('members', () => {
     ).toEqual([])
   })
 
-  test('whoever has a seat is a full member of the branch, or of one below the committee; a committee sits where there are enough', async () => {
+  test('seat holders are full members of the subtree, and branches with seven or more have a committee', async () => {
     expect(
       await rows(sql`
       select t.organisation_id from organisations.term t join organisations.organisation o on o.id = t.organisation_id, jsonb_array_elements(t.seats) seat
@@ -110,7 +110,7 @@ describe('members', () => {
 })
 
 describe('meetings', () => {
-  test('what is confirmed was recorded by one person and confirmed by another, after it was held', async () => {
+  test('confirmed records have different recorders and confirmers, and were confirmed after they ended', async () => {
     expect(
       await rows(sql`
       select id from meetings.gathering where state in ('CONFIRMED', 'ARCHIVED') and (recorder_account_id is null or confirmed_account_id is null
@@ -129,7 +129,7 @@ describe('meetings', () => {
     ).toEqual([])
   })
 
-  test('where names are kept they add up to the counts, and every name is one of the branch', async () => {
+  test('attendance rows match the stored counts and belong to members of the branch', async () => {
     expect(
       await rows(sql`
       select g.id from meetings.gathering g join meetings.attendance a on a.county = g.county and a.gathering_id = g.id
@@ -149,7 +149,7 @@ describe('meetings', () => {
     ).toEqual([])
   })
 
-  test('verdicts are those that the rules pronounce over the names', async () => {
+  test('stored verdicts equal those calculated from the attendance rows', async () => {
     type Told = {
       id: string
       kind: 'THEME_DAY' | 'COMMITTEE_MEETING'
@@ -185,7 +185,7 @@ describe('meetings', () => {
     expect(invalid).toBeGreaterThan(20)
   })
 
-  test('most of what the rules ask for was done, not all; something is going on now; 隔界村 still owes this quarter its general meeting', async () => {
+  test("most theme days were held, a gathering is in progress, and 隔界村 still owes this quarter's general meeting", async () => {
     const { share } = await one(sql<{ share: number }>`
       select count(distinct (organisation_id, to_char(held_on, 'YYYY-MM'))) filter (where kind = 'THEME_DAY')::float8
         / (count(distinct organisation_id) * count(distinct to_char(held_on, 'YYYY-MM'))) as share
@@ -208,7 +208,7 @@ describe('meetings', () => {
   })
 })
 
-test('the people of the demo can sign in and act in the post they are offered with', async () => {
+test('each demo user has an account with the advertised post', async () => {
   const offered = await rows(sql<{ name: string; roles: string[] | null; face: string }>`
     select d.name, d.face, (select array_agg(p.role order by p.granted_at, p.id) from platform.post p join platform.account a on a.id = p.account_id
       where a.name = d.name) as roles from identity.demo_person d order by d.place`)
@@ -275,8 +275,7 @@ test('the people of the demo can sign in and act in the post they are offered wi
   ).toEqual([])
 })
 
-/** Seen to fail: whoever signed in as the secretary of a branch was not the one its page lists as 书记. */
-test('who signs in as the secretary of a branch is the one who is listed', async () => {
+test("each branch secretary account belongs to the person in the secretary's seat", async () => {
   const secretaries = await rows(sql<{ name: string; listed: string }>`
     select a.name, (select seat ->> 'name' from organisations.term t cross join jsonb_array_elements(t.seats) seat
       where t.organisation_id = p.node_id and seat ->> 'role' = '书记' order by t.seq desc limit 1) as listed
@@ -294,8 +293,7 @@ test('each of the 16 highway offices has a secretary who can sign in', async () 
   expect(led).toEqual({ offices: 16 })
 })
 
-/** Seen to fail: dozens stood as taking part, and beside it that nothing of theirs was on record. */
-test('who is said to take part elsewhere has taken part', async () => {
+test('every PARTICIPATING registration has a participation date', async () => {
   expect(
     await one(sql`select count(*)::int as n from floating.registration where state = 'PARTICIPATING' and last_took_part_on is null`),
   ).toEqual({
@@ -305,7 +303,7 @@ test('who is said to take part elsewhere has taken part', async () => {
   expect(some).toBeGreaterThan(5)
 })
 
-test('every reference between rows leads somewhere, though none was looked up while the demo was written', async () => {
+test('all foreign keys are valid, although they are not checked during seeding', async () => {
   const references = await rows(sql<{ from: string; to: string; columns: string[]; targets: string[] }>`
     select c.conrelid::regclass::text as from, c.confrelid::regclass::text as to,
       (select array_agg(quote_ident(a.attname)::text order by n) from unnest(c.conkey) with ordinality as k(number, n)
@@ -340,8 +338,7 @@ test('every prefecture has a county with branches, members and a year of organis
   }
 })
 
-// Was: a pass of 金水河镇 "issued" by the clerk of 盘河镇, in another prefecture; and guests called to gatherings that they could not open.
-test('passes are issued by their own committee, and guests belong to the branch that calls them', async () => {
+test('pass history names the issuing committee, and assigned guests have a post at their host branch', async () => {
   const strangers = await rows(sql<{ name: string }>`
     select r.name from floating.registration r join floating.pass p on p.county = r.county and p.registration_id = r.id
       join floating.entry e on e.county = r.county and e.registration_id = r.id and e.action = 'ISSUE'

@@ -1,13 +1,16 @@
 /**
- * The fingerprint of a confirmed record. Whoever writes to the database can replace the minutes and the fingerprint beside them, but not the audit,
- * which the witness secures: the audit row of confirming, and of each correction, says what the record's fingerprint was then.
+ * Tamper detection for confirmed records. A person with database access could replace both a record and its stored digest, but not the
+ * audit log, which the external witness protects. So the audit row of each confirmation and amendment also holds the record's digest.
  */
 import { domainError, type Context, sql } from '#platform'
 import { settled, type Stored } from './read.ts'
 
 type Of = Pick<Stored, 'county' | 'id'>
 
-/** SQL: of gathering `g` as it stands, with its corrections. Never change what it covers, nor migrate those columns: every earlier record would count as altered. */
+/**
+ * SQL: SHA-256 of gathering `g`, including its amendments. Never change what it covers or migrate those columns: every existing record
+ * would be reported as altered.
+ */
 export const digest = sql<Buffer>`sha256(convert_to(jsonb_build_array(
   g.id, g.title, g.place, extract(epoch from g.actual_start), extract(epoch from g.actual_end), g.host_id, g.agenda, g.speeches, g.minutes, g.resolutions,
   g.file_ids, g.expected, g.present,
@@ -22,14 +25,14 @@ export const digest = sql<Buffer>`sha256(convert_to(jsonb_build_array(
 
 const words = '记录指纹 '
 
-/** What the audit row says as its purpose. */
+/** Returns the record's digest as text for the audit row's `purpose`. */
 export async function digestInWords(ctx: Context, { county, id }: Of): Promise<string> {
   const { hex } = await ctx.get(sql<{ hex: string }>`
     select encode(${digest}, 'hex') as hex from meetings.gathering g where g.county = ${county} and g.id = ${id}`)
   return words + hex
 }
 
-/** Does it differ from what was confirmed or last corrected? False for a record that was confirmed before the audit said its fingerprint. */
+/** Returns whether the record changed since its confirmation or last amendment. False for old records whose audit rows have no digest. */
 export async function isAltered(ctx: Context, { county, id, state }: Of & Pick<Stored, 'state'>): Promise<boolean> {
   if (!settled.includes(state)) return false
   const said = await ctx.find(sql<{ altered: boolean }>`
@@ -41,7 +44,10 @@ export async function isAltered(ctx: Context, { county, id, state }: Of & Pick<S
   return said?.altered ?? false
 }
 
-/** @throws DomainError WRONG_STATE when it was altered: a step taken now would vouch for it */
+/**
+ * Rejects an altered record, because archiving or amending it would endorse the change.
+ * @throws DomainError WRONG_STATE
+ */
 export async function mustBeAsConfirmed(ctx: Context, gathering: Of & Pick<Stored, 'state'>): Promise<void> {
   if (!(await isAltered(ctx, gathering))) return
   throw domainError(

@@ -1,7 +1,4 @@
-/**
- * When an organisation ends, what was open there does not stay behind. Seen to fail as it was: a branch was merged while a notified gathering lay ahead;
- * it stayed with the dissolved branch and began with nobody expected, the secretary's post lived on, and the branch still took members.
- */
+/** Tests that a merge leaves no open gatherings, posts or registrations at the dissolved branch. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { listToRing } from '#contract/party-life/duties'
@@ -33,7 +30,7 @@ beforeAll(async () => {
 })
 afterAll(() => testApp.close())
 
-test('merging says what is open; afterwards it is called off, posts end, people and their registrations are at the new branch, and nothing new begins', async () => {
+test('a merge previews open work, cancels future gatherings, ends posts, moves registrations and blocks new members', async () => {
   const [from, into] = [testApp.node('甲村党支部'), testApp.node('乙村党支部')]
   const params = { organisationId: from.id, gatheringId: randomUUID() }
   const segments = [{ id: randomUUID(), kind: 'THEME_DAY' as const }]
@@ -76,10 +73,10 @@ test('merging says what is open; afterwards it is called off, posts end, people 
   })
   const told = (await secretary.call(listNotifications)).items
   expect(told.map(({ title }) => title.zh)).toEqual(expect.arrayContaining([expect.stringContaining('活动取消'), '甲村党支部已经撤销']))
-  // Was: one notice about the document, no link; the record was found by filtering all gatherings of the town.
+  // The superior gets a link to each record that it must now confirm.
   const turns = (await town.call(listNotifications)).items.filter(({ kind }) => kind === 'meetings.toConfirm')
   expect(turns.map(({ href }) => href)).toEqual([`/meetings/${from.id}/${begun.params.gatheringId}`])
-  // Was: whoever had been rung about the gathering stood on the list of a secretary who was none any more, and on nobody else's.
+  // Members who must be phoned about the cancellation appear on the new branch's call list.
   const recorder = await testApp.signIn('RECORDER', into)
   const { items: toRing } = await recorder.call(listToRing, { params: { organisationId: into.id } })
   expect(toRing).toMatchObject([
@@ -92,7 +89,7 @@ test('merging says what is open; afterwards it is called off, posts end, people 
 
   const member = { params: { organisationId: from.id, memberId: randomUUID() }, body: memberBody() }
   expect(await town.refusal(putMember, member)).toMatchObject({ status: 409, code: 'ENDED' })
-  // What was on record is finished by the superior.
+  // The superior confirms the remaining record.
   const { version: last } = await town.call(meetings.getGathering, { params: begun.params })
   expect(await town.call(confirmGathering, { params: begun.params, body: { version: last } })).toMatchObject({ state: 'CONFIRMED' })
 })

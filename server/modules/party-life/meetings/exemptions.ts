@@ -1,4 +1,7 @@
-/** 长期免到 and 送学上门: set once a year for the old and ill, instead of a leave at each meeting. */
+/**
+ * Long-term exemptions (长期免到) and home visits (送学上门) for elderly and ill members. A yearly exemption replaces a leave request for
+ * each gathering.
+ */
 import type { z } from 'zod'
 import type * as contract from '#contract/party-life/exemptions'
 import type { BodyOf } from '#contract/operation'
@@ -26,7 +29,7 @@ type Visit = z.output<typeof contract.HomeVisit>
 
 const columns = sql`e.id, e.member_id, e.name, e.year, e.reason, e.ended_on, e.by_name as "setByName", e.visits, e.version`
 
-/** Who is exempted at this organisation on this day, with the reason. */
+/** Returns the members exempted at this organisation on a day, mapped to the reason. */
 export async function exemptIn(ctx: Context, organisation: Node, day: string): Promise<Map<string, Exemption['reason']>> {
   const rows = await ctx.query(sql<Pick<Exemption, 'memberId' | 'reason'>>`
     select member_id, reason from meetings.exemption
@@ -35,7 +38,7 @@ export async function exemptIn(ctx: Context, organisation: Node, day: string): P
   return new Map(rows.map((row) => [row.memberId, row.reason]))
 }
 
-/** What an exemption and a visit mean, with the documents. */
+/** Returns user-facing explanations of exemptions and home visits, with citations. */
 const means = (): z.output<typeof contract.listExemptions.returns>['means'] => [
   {
     ruleId: 'MEET-EXEMPT',
@@ -53,7 +56,7 @@ const means = (): z.output<typeof contract.listExemptions.returns>['means'] => [
   },
 ]
 
-/** Exemptions of one year, this one unless told, of whoever the caller may see. */
+/** Lists the exemptions in this subtree for a year, by default the current one. */
 export async function listExemptions(ctx: Context, node: Node, year = Number(dayOf(ctx.now).slice(0, 4))) {
   const items = await ctx.query(sql<Exemption>`
     select ${columns} from meetings.exemption e where ${new Scope(node.path).covers(sql`e.path`)} and e.year = ${year}
@@ -65,12 +68,12 @@ const find = (ctx: Context, { county, id: organisationId }: Node, id: string) =>
   ctx.find(sql<Exemption & { here: boolean }>`
     select ${columns}, e.organisation_id = ${organisationId} as here from meetings.exemption e where e.county = ${county} and e.id = ${id} for update`)
 
-/** Nobody exempts themselves; coming again is one's own word. */
+/** Separation of duties: members cannot exempt themselves, but can end their own exemption. */
 export const exempted = (ctx: Context, branch: MeetingScope, { memberId, endedOn }: Input): Contributors =>
   endedOn !== null && endedOn <= dayOf(ctx.now) ? {} : another(ctx, branch, 'write:gathering', { subjects: [memberId] })
 
 /**
- * Exempts a member for a year, or ends that. The same request twice is one exemption.
+ * Creates, updates or ends a member's exemption for a year. Idempotent.
  * @throws DomainError NOT_ON_ROSTER, ID_TAKEN, STALE_VERSION, NOT_FOUND
  */
 export async function putExemption(ctx: Context, branch: MeetingScope, id: string, input: Input): Promise<Exemption> {
@@ -85,12 +88,15 @@ export async function putExemption(ctx: Context, branch: MeetingScope, id: strin
   } else if (input.version !== undefined) throw new DomainError('NOT_FOUND')
   const first = before === undefined ? await newlyExempted(ctx, branch, input) : {}
   await ctx.query(save('meetings.exemption', before, { county, id }, { reason, endedOn, byName: ctx.account.name }, first))
-  // The reason stays with the exemption: an illness is not for everybody who reads events.
+  // The event omits the reason, because it may reveal an illness.
   ctx.happened('meetings.exemption.put', branch, id, { data: { memberId }, person: memberId })
   return ctx.get(sql<Exemption>`select ${columns} from meetings.exemption e where e.county = ${county} and e.id = ${id}`)
 }
 
-/** What an exemption keeps. @throws DomainError NOT_ON_ROSTER, ID_TAKEN */
+/**
+ * Validates a new exemption and returns its initial column values.
+ * @throws DomainError NOT_ON_ROSTER, ID_TAKEN
+ */
 async function newlyExempted(ctx: Context, branch: MeetingScope, { memberId, year }: Input) {
   const roster = await rosterOf(ctx, branch, { groupId: branch.groupId })
   const member = roster.find((row) => row.memberId === memberId)
@@ -117,7 +123,10 @@ async function newlyExempted(ctx: Context, branch: MeetingScope, { memberId, yea
   return { organisationId: branch.id, path, memberId, name: member.name, year }
 }
 
-/** Notes a visit; the same one twice is noted once. @throws DomainError NOT_FOUND, ID_TAKEN, INVALID for a day to come */
+/**
+ * Records a home visit. Idempotent.
+ * @throws DomainError NOT_FOUND, ID_TAKEN, INVALID for a future date
+ */
 export async function putVisit(ctx: Context, branch: MeetingScope, exemptionId: string, visit: Visit): Promise<Exemption> {
   const before = await find(ctx, branch, exemptionId)
   if (before === undefined || !before.here) throw new DomainError('NOT_FOUND')

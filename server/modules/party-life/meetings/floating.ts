@@ -1,4 +1,4 @@
-/** Guests from other branches at a meeting, and what is told of them once its record is confirmed. */
+/** Admits guests from other branches to a gathering, and reports their attendance once the record is confirmed. */
 import { type Context, sql } from '#platform'
 import type { Guest } from './floatingPeople.ts'
 import type { MeetingScope } from './scope.ts'
@@ -7,11 +7,11 @@ import { stored } from './read.ts'
 import { assertMay } from './states.ts'
 
 /**
- * A guest at the door is there: on the roster without a vote, whether assigned here or not; whoever is known by their own word only sits in. Whoever is
- * expected anyway, at home or invited, is there as what they are. Twice is once.
- * @param proved by the guest's own phone, as a sign-in is; otherwise it is the word of whoever stood at the door
- * @returns false when the record is confirmed already and can no longer be changed
- * @throws DomainError NOT_FOUND, WRONG_STATE before it has begun
+ * Marks a guest as present without a vote, whether or not they are assigned here. An unidentified guest is only an observer. A person
+ * already on the roster keeps their capacity. Idempotent.
+ * @param proved true if the guest's own phone proved their presence; otherwise the caller becomes a contributor to the record
+ * @returns false if the record is already confirmed and cannot be changed
+ * @throws DomainError NOT_FOUND, WRONG_STATE if the gathering has not started
  */
 export async function admitGuest(
   ctx: Context,
@@ -37,7 +37,7 @@ export async function admitGuest(
   return true
 }
 
-/** A confirmed record, as far as others keep what was done there. */
+/** The fields of a confirmed record that other modules copy. */
 export interface RecordHeld {
   county: string
   gatheringId: string
@@ -57,13 +57,13 @@ const held = sql`g.county, g.id as "gatheringId", g.organisation_id, g.path, g.t
   array(select s.kind from meetings.segment s where s.county = g.county and s.gathering_id = g.id and s.valid order by s.place) as kinds`
 const isConfirmed = sql`g.state in ('CONFIRMED', 'ARCHIVED')`
 
-/** The record of a gathering once it is confirmed, or undefined. */
+/** Finds a gathering's record. Returns undefined until it is confirmed. */
 export const findRecord = (ctx: Context, county: string, gatheringId: string): Promise<RecordHeld | undefined> =>
   ctx.find(
     sql<RecordHeld>`select ${held} from meetings.gathering g where g.county = ${county} and g.id = ${gatheringId} and ${isConfirmed}`,
   )
 
-/** The guests of a confirmed gathering and whether they were there; none while it is not confirmed. */
+/** Lists the floating guests of a gathering with their attendance. Empty until it is confirmed. */
 export const guestsAt = (ctx: Context, county: string, gatheringId: string): Promise<GuestThere[]> =>
   ctx.query(sql<GuestThere>`
     select ${held}, a.member_id, a.name, case when a.state in ('PRESENT_ONSITE', 'PRESENT_ONLINE') then 'PRESENT'

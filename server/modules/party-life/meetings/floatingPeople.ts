@@ -1,4 +1,4 @@
-/** Guests who are assigned to a branch, and its members who take part elsewhere: known to a module above, which hands them down. */
+/** Provider interface for a branch's guests and its members hosted elsewhere. The floating module, in a higher layer, implements it. */
 import type { z } from 'zod'
 import type { TakenPart } from '#contract/party-life/meetings'
 import { type Context, defineSingleHook } from '#platform'
@@ -12,13 +12,16 @@ export interface Guest {
 export interface FloatingPeople {
   /** Guests assigned to this branch, or to this group of it, by that day. */
   guestsOf(ctx: Context, branch: MeetingScope, groupId: string | null, day: string): Promise<Guest[]>
-  /** Members of this branch whom another organisation had taken in on that day. */
+  /** Ids of this branch's members who were hosted by another organisation on that day. */
   awayFrom(ctx: Context, branch: MeetingScope, day: string): Promise<Set<string>>
-  /** What a member took part in at hosts, newest first. @param month `2026-07`; default: all */
+  /**
+   * A member's participations at hosts, newest first.
+   * @param month for example `2026-07`; defaults to all months
+   */
   partsOf(ctx: Context, memberId: string, month?: string): Promise<Part[]>
 }
 
-/** With the gathering, where the platform knows it. */
+/** A participation at a host. `gatheringId` is null if the gathering is not on this platform. */
 export type Part = z.output<typeof TakenPart> & { gatheringId: string | null }
 
 const noFloatingPeople: FloatingPeople = {

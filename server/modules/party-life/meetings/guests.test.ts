@@ -1,8 +1,6 @@
 /**
- * Who is named in a request is told, listed and let in only with a relation to the branch, and strangers read no free text of a sender.
- *
- * Seen to fail as it was: any member's id among the guests of a gathering brought that person a notice with a title of the sender's choice, at each
- * change of the time another one; so did a guest without a record whose id was that member's.
+ * Tests that invitations cannot be used for spam. Only people related to the branch are notified or get access, and notices to invitees
+ * contain no free text from the sender.
  */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -44,7 +42,7 @@ const planned = (guests: Guests) => ({
 })
 const inbox = async (person: Person) => (await person.call(listNotifications)).items.filter(({ kind }) => kind === 'meetings.notice')
 
-test('a member of another branch is not invited by their number, neither openly nor as the number of a guest without a record', async () => {
+test('a member of another branch cannot be invited, either by member id or by using it as a guest id', async () => {
   const openly = planned([{ id: randomUUID(), memberId: stranger.memberId, name: '某人', capacity: 'OBSERVER' }])
   expect(await recorder.refusal(putGathering, openly)).toMatchObject({ status: 400, fields: [{ path: 'body.guests.0.memberId' }] })
   const hidden = planned([{ id: stranger.memberId, name: '某人', capacity: 'OBSERVER' }])
@@ -55,7 +53,7 @@ test('a member of another branch is not invited by their number, neither openly 
   expect((await stranger.call(listMyGatherings)).items).toEqual([])
 })
 
-test('a superior is invited under the name on record, and reads who invites and when, not what the sender wrote', async () => {
+test('a superior is invited under their registered name, and the notice has no free text from the sender', async () => {
   const { params, body } = planned([{ id: randomUUID(), memberId: leader.memberId, name: '请速来', capacity: 'LEADER' }])
   expect(await recorder.call(putGathering, { params, body })).toMatchObject({ guests: [{ name: '周书记' }] })
   await recorder.call(notifyGathering, { params })
@@ -65,7 +63,7 @@ test('a superior is invited under the name on record, and reads who invites and 
   expect(JSON.stringify(await inbox(member))).toContain('example.com')
 })
 
-test('however often a time is changed, one line speaks of a gathering', async () => {
+test('repeated time changes leave one notification per gathering', async () => {
   const before = (await inbox(leader)).length
   const { params, body } = planned([{ id: randomUUID(), memberId: leader.memberId, name: '周书记', capacity: 'LEADER' }])
   await recorder.call(putGathering, { params, body })
@@ -77,7 +75,7 @@ test('however often a time is changed, one line speaks of a gathering', async ()
   expect((await inbox(leader))[0]?.title.zh).toContain('改期')
 })
 
-test('a branch does not tell people outside it without end', async () => {
+test('invitations to people outside the branch are rate-limited', async () => {
   const guests: Guests = [{ id: randomUUID(), memberId: leader.memberId, name: '周书记', capacity: 'LEADER' }]
   const codes = []
   for (let n = 0; n < 32; n += 1) {

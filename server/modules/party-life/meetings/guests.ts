@@ -1,4 +1,4 @@
-/** Who may be invited beside the members: somebody with a relation to the branch, or a name that leads to nobody. */
+/** Validates invitees. An invitee is either a person related to the branch or a plain name that is linked to no account. */
 import type { z } from 'zod'
 import type { Guest } from '#contract/party-life/meetings'
 import { roles } from '#contract/roles'
@@ -11,7 +11,7 @@ import type { MeetingScope } from './scope.ts'
 
 type Invited = z.output<typeof Guest>
 
-/** 双重组织生活: those who hold a leading post at an organisation above and have a record of their own, nearest first. */
+/** Lists, by name, the leaders of superior organisations who have a member file and so can be invited (双重组织生活). */
 export async function leadersAbove(ctx: Context, organisation: Node) {
   const superiors = await superiorsOf(ctx, [organisation.path])
   const names = new Map([...superiors.values()].map(({ id, name }) => [id, name]))
@@ -25,8 +25,9 @@ export async function leadersAbove(ctx: Context, organisation: Node) {
 }
 
 /**
- * Guests with the names they go by on record. @throws DomainError INVALID for somebody who has nothing to do with the branch: whoever is on the
- * roster is told, and finds the gathering among their own
+ * Validates invitees and replaces their names with the registered ones. Unrelated people are rejected, because everyone on the roster is
+ * notified and sees the gathering.
+ * @throws DomainError INVALID for a person unrelated to the branch
  */
 export async function related(ctx: Context, branch: MeetingScope, guests: readonly Invited[]): Promise<Invited[]> {
   if (guests.every(({ memberId }) => memberId === null)) return [...guests]
@@ -47,5 +48,5 @@ export async function related(ctx: Context, branch: MeetingScope, guests: readon
   )
 }
 
-/** Stands on a roster for somebody without a record: made from a text, so that no sender can choose it to be somebody else's. */
+/** Derives a roster id for a guest without a member file. It is a hash, so that a sender cannot choose a real member's id. */
 export const idWithoutRecord = (text: string): string => idOf(hashOf(text))

@@ -1,4 +1,4 @@
-/** Telling the members, beginning, calling the roll. */
+/** Steps for holding a gathering: send the notice, start, and take the roll call. */
 import type * as contract from '#contract/party-life/attendance'
 import type { BodyOf } from '#contract/operation'
 import { domainError, type Context, type DomainError, relation, sql, validationError } from '#platform'
@@ -11,22 +11,22 @@ import { heldOn, rosterRows, stored } from './read.ts'
 import { assertMay } from './states.ts'
 import { set } from './steps.ts'
 
-/** Tells the members. Telling twice tells nobody twice. */
+/** Builds the roster and sends the notice. Idempotent. */
 export async function sendNotice(ctx: Context, organisation: MeetingScope, id: string): Promise<void> {
   const gathering = await stored(ctx, organisation, id, true)
   if (gathering.state === 'NOTIFIED') return
   assertMay('notify', gathering.state)
   await snapshotRoster(ctx, organisation, gathering)
-  // Nobody is invited to what is over; a phone that was long without a network may still send it.
+  // Send no notice for a past gathering. A phone that was offline for a long time may still request one.
   if (dayOf(new Date(gathering.plannedStart)) >= dayOf(ctx.now)) await tellRoster(ctx, organisation, id)
   await set(ctx, gathering, { state: 'NOTIFIED' })
   ctx.happened('meetings.gathering.notified', organisation, id)
 }
 
-/** A phone's clock may be ahead by this much; a gathering of tomorrow does not begin today. */
+/** Allowed clock skew of a phone. A start time further in the future is rejected. */
 const clockMayBeAheadMilliseconds = 3_600_000
 
-/** Fixes the roster of the day and opens roll-call and sign-in. */
+/** Starts a gathering: builds the roster for that day and opens roll call and check-in. */
 export async function start(ctx: Context, organisation: MeetingScope, id: string, at: string): Promise<void> {
   const gathering = await stored(ctx, organisation, id, true)
   if (gathering.state === 'IN_PROGRESS') return
@@ -40,8 +40,9 @@ export async function start(ctx: Context, organisation: MeetingScope, id: string
 }
 
 /**
- * It had not begun: back to the plan, with every answer to the notice. Whoever was marked would be forgotten, so they stand in the way.
- * @throws DomainError WRONG_STATE naming them
+ * Undoes a start and keeps the replies to the notice. Not allowed once a member is marked present or absent, because the mark would be
+ * lost.
+ * @throws DomainError WRONG_STATE with the names of the marked members
  */
 export async function takeBackStart(ctx: Context, organisation: MeetingScope, id: string): Promise<void> {
   const { county } = organisation
@@ -50,7 +51,7 @@ export async function takeBackStart(ctx: Context, organisation: MeetingScope, id
   assertMay('takeBack', gathering.state)
   const marked = (await rosterRows(ctx, county, id)).filter(({ state }) => state.startsWith('PRESENT') || state === 'ABSENT')
   if (marked.length > 0) throw alreadyMarked(marked.map(({ name }) => name))
-  // Whoever was told of nothing finds nothing among their gatherings.
+  // If no notice was sent, remove the roster so that the gathering does not appear in members' lists.
   if (gathering.told === null) {
     await ctx.query(sql`
       delete from meetings.attendance where county = ${county} and gathering_id = ${id} and state in ('EXPECTED', 'EXCUSED_LONG_TERM')`)
@@ -68,7 +69,10 @@ function alreadyMarked(names: readonly string[]): DomainError {
   )
 }
 
-/** Roll-call by the recorder. Once the record is written its resolutions are judged again. @throws DomainError NOT_ON_ROSTER naming the row */
+/**
+ * Stores the recorder's roll call. If the record is already written, re-evaluates its resolutions.
+ * @throws DomainError NOT_ON_ROSTER with the path of the row
+ */
 export async function callRoll(
   ctx: Context,
   organisation: MeetingScope,
@@ -88,7 +92,7 @@ export async function callRoll(
       'This person is not on the roster.',
     )
   }
-  // The last word for each person in the request holds.
+  // If a person appears more than once, the last row wins.
   const last = [...new Map(rows.map((row) => [row.memberId, row])).values()].map((row) => ({
     ...row,
     leaveReason: row.state === 'LEAVE' ? (row.leaveReason ?? 'OTHER') : null,
@@ -99,16 +103,17 @@ export async function callRoll(
     from ${relation('meetings.attendance', last)} r
     where a.county = ${county} and a.gathering_id = ${id} and a.member_id = r.member_id
       and (a.state, a.leave_reason) is distinct from (r.state, r.leave_reason) returning a.member_id`)
-  // Marking oneself is a word about oneself, as signing in is. Once the record is written, it decides whether that one is valid.
+  // Marking only oneself is like checking in and does not make the caller a contributor. It does once the record is written, because it can
+  // then change the verdict.
   const ofOthers = changed.some(({ memberId }) => memberId !== ctx.account.subjectId || gathering.state === 'DRAFT_MINUTES')
   await rollChanged(ctx, organisation, gathering, ofOthers)
   ctx.happened('meetings.gathering.rollCalled', organisation, id, { data: { rows: last.length } })
 }
 
-/** Clocks of devices are known to a second; nobody sees another's word sooner after it than this. */
+/** Tolerance for device clocks, which are accurate to about a second. A user cannot see another person's change faster than this. */
 const clockMilliseconds = 2000
 
-/** Members about whom somebody else than the caller has said a word after this moment, so that it cannot have been seen then. */
+/** Returns the members whose attendance another person changed after `moment`. The caller cannot have seen those changes at that time. */
 export async function wordsOfOthersSince(
   ctx: Context,
   { county, id, roster }: { county: string; id: string; roster: readonly { memberId: string; confirmedAt: string | null }[] },

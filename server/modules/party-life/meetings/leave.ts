@@ -1,4 +1,4 @@
-/** Answering the notice: I shall come, or I ask for leave. For oneself only. */
+/** A member's own reply to a notice: they will attend, or they request leave. */
 import { domainError, type Context, type Node, sql } from '#platform'
 import { tellKeepers } from './notice.ts'
 import { stored } from './read.ts'
@@ -19,7 +19,10 @@ interface Own {
   note: string
 }
 
-/** The secretary and the recorder are told. The same request twice is told once. @throws DomainError NOT_YOURS, WRONG_STATE, NOT_ON_ROSTER */
+/**
+ * Records a leave request and notifies the secretary and recorder. Idempotent.
+ * @throws DomainError NOT_YOURS, WRONG_STATE, NOT_ON_ROSTER
+ */
 export async function askLeave(
   ctx: Context,
   organisation: Node,
@@ -46,12 +49,15 @@ export async function askLeave(
     body: { zh: note, en: note },
     once: `meetings.leave:${gatheringId}:${memberId}`,
   })
-  // The reason stays with the attendance: an illness is not for everybody who reads events.
+  // The event omits the reason, because it may reveal an illness.
   ctx.emit({ type: 'meetings.attendance.leaveAsked', county, nodeId, path, subjectId: memberId, data: { gatheringId } })
   ctx.audit({ operation: 'meetings.askLeave', county, subjectId: memberId, rows: 1 })
 }
 
-/** Says that one will come; takes back a leave. The same answer twice is one. @throws DomainError NOT_YOURS, WRONG_STATE, NOT_ON_ROSTER */
+/**
+ * Records that the caller will attend, and cancels any leave. Idempotent.
+ * @throws DomainError NOT_YOURS, WRONG_STATE, NOT_ON_ROSTER
+ */
 export async function answerComing(ctx: Context, organisation: Node, gatheringId: string, memberId: string): Promise<void> {
   const { county, id: nodeId, path } = organisation
   if (ctx.account.subjectId !== memberId) throw notYours()

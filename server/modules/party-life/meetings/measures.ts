@@ -1,8 +1,11 @@
-/** What is counted of gatherings. */
+/** Dashboard measures for gatherings, by month and by day. */
 import { type Counted, type RawBuilder, sql } from '#platform'
 import { begun, settled, there } from './read.ts'
 
-/** SQL: gatherings `g` of one of these organisations in one of these states. @param among a relation (county, organisation id), undefined for all */
+/**
+ * SQL condition: gathering `g` is in one of these states and belongs to one of these organisations.
+ * @param among a relation of (county, organisation id), or undefined for all
+ */
 const held = (among: RawBuilder<unknown> | undefined, states: readonly string[]) => sql`
   g.state = any(${states}::text[]) and ${among === undefined ? sql`true` : sql`(g.county, g.organisation_id) in (${among})`}`
 

@@ -1,4 +1,4 @@
-/** The whole record of a gathering, as the contract promises it. */
+/** Loads a gathering with all its parts and serialises it for the API. */
 import type { z } from 'zod'
 import type { Gathering } from '#contract/party-life/meetings'
 import { apart } from '#modules/directory/members'
@@ -13,21 +13,21 @@ import { isFellow, mustBeOpen, type Roster, rosterRows, settled, stored } from '
 import { signaturesOf } from './sign.ts'
 import { mayDo } from './states.ts'
 
-/** The reason of a leave is for those who look after the meetings, and for oneself. */
+/** Hides other people's leave reasons from ordinary members and guests. */
 const discreet = (ctx: Context, roster: Roster): Roster =>
   isFellow(ctx) ? roster.map((row) => (row.memberId === ctx.caller.account?.subjectId ? row : { ...row, leaveReason: null })) : roster
 
-/** The whole record, compared with what the audit says of it. */
+/** Returns the gathering after checking the caller's access and comparing its digest with the audit log. */
 export async function read(ctx: Context, organisation: MeetingScope, id: string): Promise<z.output<typeof Gathering>> {
   await mustBeOpen(ctx, organisation, id)
   const gathering = await get(ctx, organisation, id)
   return { ...gathering, altered: await isAltered(ctx, gathering) }
 }
 
-/** The whole record after a step, which an altered one does not let happen. */
+/** Returns the gathering as the response to a step. Skips the digest check, because steps reject an altered record. */
 export async function get(ctx: Context, organisation: MeetingScope, id: string): Promise<z.output<typeof Gathering>> {
   const { county } = organisation
-  // Sent together: one round trip for all.
+  // Pipelined into one round trip.
   const [gathering, roster, signatures, contributions, amendments] = await Promise.all([
     stored(ctx, organisation, id),
     rosterRows(ctx, county, id),
@@ -50,7 +50,7 @@ export async function get(ctx: Context, organisation: MeetingScope, id: string):
   return {
     ...row,
     ...(settled.includes(row.state) ? {} : { expected: counted.expected, present: counted.present }),
-    // What was recorded before these were asked for has none.
+    // Older records lack these fields.
     speeches: row.speeches.map((speech) => ({ ...beforeProposals, ...speech })),
     resolutions: row.resolutions.map((resolution) => ({ ...beforePapers, ...resolution })),
     organisationName: organisation.name,

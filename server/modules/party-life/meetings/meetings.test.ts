@@ -1,4 +1,4 @@
-/** Given a branch of eleven members, a secretary and a recorder: a meeting from plan to archive, and everything that can go wrong on the way. */
+/** Tests a gathering from plan to archive, including error cases, in a branch of eleven members with a secretary and a recorder. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { BodyIn, ReturnsOf } from '#contract/operation'
@@ -60,7 +60,7 @@ async function planned(kinds: readonly Kind[] = ['GENERAL_MEETING'], more: Parti
   return gatheringId
 }
 
-/** Planned and begun, with so many of the eleven present. */
+/** Plans and starts a gathering with `present` of the eleven members attending. */
 async function begun(present: number, kinds?: readonly Kind[], began = daysFromNow(-0.1)): Promise<string> {
   const gatheringId = await planned(kinds)
   await recorder.call(startGathering, { params: at(gatheringId), body: { at: began } })
@@ -112,8 +112,8 @@ const vote = (more: Partial<NonNullable<Record['resolutions']>[number]> = {}) =>
   ...more,
 })
 
-describe('the life of a meeting', () => {
-  test('planned, told, begun, held, recorded, confirmed by another, filed, corrected', async () => {
+describe('the lifecycle of a gathering', () => {
+  test('a gathering is planned, announced, started, recorded, confirmed by a second person, archived and amended', async () => {
     const gatheringId = await planned(['GENERAL_MEETING', 'THEME_DAY'])
     expect(await see(gatheringId)).toMatchObject({ state: 'PLANNED', roster: [] })
 
@@ -152,7 +152,7 @@ describe('the life of a meeting', () => {
 
     const params = { ...at(gatheringId), amendmentId: randomUUID() }
     const body = { field: 'minutes' as const, new: '讨论并通过方案，先换上寨。', reason: '漏记次序' }
-    // Was: what two people had vouched for was rewritten by one.
+    // Like the confirmation, an amendment takes two people.
     const alone = await secretary.refusal(amendGathering, { params, body })
     expect(alone).toMatchObject({ code: 'AGREEMENT_NEEDED' })
     expect(alone.detail).toContain('“讨论并通过方案。”改为“讨论并通过方案，先换上寨。”。理由：漏记次序')
@@ -192,8 +192,7 @@ describe('the life of a meeting', () => {
     expect(mine).toMatchObject({ present: 1, expected: 1 })
   })
 
-  // Was: only title, place and minutes; whoever was marked absent by mistake stayed absent for ever.
-  test('who was there, the hours, an item and the votes of a confirmed record can be corrected, and what follows from them follows', async () => {
+  test('attendance, times, agenda notes and votes can be amended, and verdicts are recalculated', async () => {
     const gatheringId = await begun(5)
     const written = await write(gatheringId, { resolutions: [vote({ agree: 5, against: 0, abstain: 0 })] })
     expect((await confirm(gatheringId)).verdicts[0]).toMatchObject({ valid: false, present: 5 })
@@ -208,7 +207,7 @@ describe('the life of a meeting', () => {
     expect(there.amendments[0]?.words).toMatchObject({ what: { zh: `${absent?.name}的到会情况` }, new: { zh: '到' } })
     const end = new Date(Date.parse(written.actualEnd ?? '') - 60_000).toISOString()
     expect(await correct({ field: 'actualEnd', new: end })).toMatchObject({ actualEnd: end })
-    // Was: an end after midnight was refused, or stood on the day of the start.
+    // A gathering may end after midnight.
     const midnight = `${addDays(dayOf(new Date(written.actualStart ?? '')), 1)}T00:00:00+08:00`
     expect(await correct({ field: 'actualEnd', new: midnight })).toMatchObject({ actualEnd: new Date(midnight).toISOString() })
     expect(await correct({ field: 'agenda', of: item?.id ?? '', new: '先换上寨' })).toMatchObject({ agenda: [{ note: '先换上寨' }] })
@@ -227,8 +226,7 @@ describe('the life of a meeting', () => {
     expect(await refused({ field: 'title', of: id(0), new: '支部党员大会' })).toEqual(['body.of'])
   })
 
-  // Was: one update replaced filed minutes; fingerprint, version and corrections stayed, and the paper was printed as before.
-  test('a confirmed record that was changed in the database says so, before and after a correction', async () => {
+  test('a confirmed record changed directly in the database is flagged as altered, before and after an amendment', async () => {
     const gatheringId = await begun(7)
     const written = await write(gatheringId)
     const { digest } = await confirm(gatheringId)
@@ -259,7 +257,7 @@ describe('the life of a meeting', () => {
     expect(await isAltered()).toEqual([true])
   })
 
-  test('the recorder cannot confirm, not even with the post of a secretary', async () => {
+  test('the author of a record cannot confirm it, even as secretary', async () => {
     const gatheringId = await begun(11)
     const both = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部', { name: '一人两岗' })
     const written = await both.call(putRecord, { params: at(gatheringId), body: recordFor(await see(gatheringId)) })
@@ -271,7 +269,7 @@ describe('the life of a meeting', () => {
     expect(await see(gatheringId)).toMatchObject({ state: 'DRAFT_MINUTES', digest: null })
   })
 
-  test('each step sent twice, or twice at once, happens once', async () => {
+  test('each step is idempotent under retries and concurrent requests', async () => {
     const gatheringId = randomUUID()
     const body = planFor(['THEME_DAY'])
     const plan = () => recorder.call(putGathering, { params: at(gatheringId), body })
@@ -296,7 +294,7 @@ describe('the life of a meeting', () => {
     expect(await eventsOf(gatheringId)).toEqual(['planned', 'notified', 'started', 'rollCalled', 'recorded', 'confirmed', 'archived'])
   })
 
-  test('an older version is refused, by plan, by record and by confirmation', async () => {
+  test('planning, recording and confirming reject a stale version', async () => {
     const gatheringId = await planned()
     const again = planFor(['GENERAL_MEETING'], { title: '改题' })
     expect(await recorder.refusal(putGathering, { params: at(gatheringId), body: again })).toMatchObject({ code: 'ID_TAKEN' })
@@ -316,11 +314,11 @@ describe('the life of a meeting', () => {
   })
 })
 
-describe('too few', () => {
+describe('quorum', () => {
   test.each([
     [5, false, '还差1人'],
     [6, true, '达到法定人数'],
-  ])('%i of 11 at a general meeting: valid is %s, and the sentence says why', async (present, valid, words) => {
+  ])('with %i of 11 at a general meeting, valid is %s and the verdict explains why', async (present, valid, words) => {
     const gatheringId = await begun(present)
     await write(gatheringId)
     const { state, verdicts, present: counted } = await confirm(gatheringId)
@@ -338,7 +336,7 @@ describe('too few', () => {
     expect(kinds).toEqual({ kinds: valid ? ['GENERAL_MEETING'] : [] })
   })
 
-  test('a committee meeting counts its committee only; without a committee it cannot be planned', async () => {
+  test('a committee meeting requires a committee and counts only its members', async () => {
     const body = planFor(['COMMITTEE_MEETING'])
     const refused = await recorder.refusal(putGathering, { params: at(randomUUID()), body })
     expect(refused).toMatchObject({ code: 'KIND_NOT_APPLICABLE', fields: [{ path: 'body.segments' }] })
@@ -368,7 +366,7 @@ describe('too few', () => {
       code: 'NOT_ON_ROSTER',
       fields: [{ path: 'body.rows.0.memberId' }],
     })
-    // Was: every member of the branch read who had been missing at the committee, and its minutes.
+    // Ordinary members cannot read committee meetings.
     const query = { reach: 'own' as const }
     const listed = async (by: Person) => {
       const { items } = await by.call(listGatherings, { params: { organisationId: testApp.node('甲村党支部').id }, query })
@@ -380,7 +378,7 @@ describe('too few', () => {
     expect(await member.refusal(getGathering, { params: at(gatheringId) })).toMatchObject({ code: 'NOT_FOUND' })
   })
 
-  test('those on probation come, but do not count among those with a vote', async () => {
+  test('probationary members are expected but do not count as voters', async () => {
     await testApp.inside((ctx) =>
       ctx.query(sql`update members.member set stage = 'PROBATIONARY', full_member_on = null where id = ${id(10)}`),
     )
@@ -400,14 +398,14 @@ describe('too few', () => {
 })
 
 describe('resolutions', () => {
-  test('pass by more than half of those expected with a vote, not of those present', async () => {
+  test('need more than half of all expected voters, not only of those present', async () => {
     const gatheringId = await begun(8)
     const { resolutions } = await write(gatheringId, { resolutions: [vote({ agree: 5, against: 3 }), vote({ agree: 6, against: 2 })] })
     expect(resolutions).toMatchObject([{ passed: false, eligible: 11, present: 8 }, { passed: true }])
     expect(resolutions[0]?.sentence.zh).toContain('还差1票')
   })
 
-  test('an admission counts written opinions of the absent; an election counts the room only', async () => {
+  test('an admission counts written opinions of absent members, and an election counts only members on site', async () => {
     const gatheringId = await begun(9)
     await callRoll(gatheringId, 9, 2)
     const { resolutions } = await write(gatheringId, {
@@ -427,7 +425,7 @@ describe('resolutions', () => {
     [{ agree: 7, against: 1, abstain: 1 }, 'body.resolutions.0.agree'],
     [{ agree: 6, writtenOpinions: 1 }, 'body.resolutions.0.writtenOpinions'],
     [{ kind: 'ADMISSION' as const, agree: 6, writtenOpinions: 4 }, 'body.resolutions.0.writtenOpinions'],
-  ])('votes that do not add up are refused with the sum: %j', async (more, path) => {
+  ])('inconsistent vote counts are rejected: %j', async (more, path) => {
     const gatheringId = await begun(8)
     const refused = await recorder.refusal(putRecord, {
       params: at(gatheringId),
@@ -436,7 +434,7 @@ describe('resolutions', () => {
     expect(refused).toMatchObject({ status: 400, code: 'VOTES_DO_NOT_ADD_UP', fields: [{ path }] })
   })
 
-  test('are judged again when the roll is corrected after the record', async () => {
+  test('are re-evaluated when attendance changes after the record is written', async () => {
     const gatheringId = await begun(8)
     await write(gatheringId, { resolutions: [vote({ agree: 6, against: 0 })] })
     await callRoll(gatheringId, 6)
@@ -449,8 +447,8 @@ describe('resolutions', () => {
   })
 })
 
-describe('late, moved, called off', () => {
-  test('a record written later than the rule allows needs a reason and stays marked', async () => {
+describe('late entry, postponement and cancellation', () => {
+  test('a late record needs a reason and stays marked as late', async () => {
     const gatheringId = await begun(9, ['THEME_DAY'], daysFromNow(-20))
     const refused = await recorder.refusal(putRecord, { params: at(gatheringId), body: recordFor(await see(gatheringId)) })
     expect(refused).toMatchObject({ code: 'LATE_REASON_NEEDED', fields: [{ path: 'body.lateReason' }] })
@@ -458,12 +456,12 @@ describe('late, moved, called off', () => {
     expect(await confirm(gatheringId)).toMatchObject({ lateEntry: true, lateReason: '连续暴雨断网' })
   })
 
-  test('a reason given in time is not kept, and the record is not marked', async () => {
+  test('a record written on time discards the late reason and is not marked', async () => {
     const gatheringId = await begun(9, ['THEME_DAY'])
     expect(await write(gatheringId, { lateReason: '多余' })).toMatchObject({ lateEntry: false, lateReason: '' })
   })
 
-  test('moved to another day: those who were told are told again, once', async () => {
+  test('postponing an announced gathering sends one new notice', async () => {
     const gatheringId = await planned(['THEME_DAY'])
     await recorder.call(notifyGathering, { params: at(gatheringId) })
     const body = { reason: '暴雨', plannedStart: daysFromNow(3) }
@@ -489,7 +487,7 @@ describe('late, moved, called off', () => {
     })
   })
 
-  test('called off with a reason: told, never counted, nothing more can be done', async () => {
+  test('cancelling notifies the members and blocks further steps', async () => {
     const gatheringId = await planned(['THEME_DAY'])
     await recorder.call(notifyGathering, { params: at(gatheringId) })
     expect(await recorder.call(cancelGathering, { params: at(gatheringId), body: { reason: '塌方' } })).toMatchObject({
@@ -504,7 +502,7 @@ describe('late, moved, called off', () => {
   })
 })
 
-describe('what does not fit', () => {
+describe('validation and access', () => {
   test.each([
     [{ segments: [] }, 400, 'body.segments'],
     [
@@ -520,14 +518,14 @@ describe('what does not fit', () => {
     [{ plannedEnd: daysFromNow(-1) }, 400, 'body.plannedEnd'],
     [{ title: '' }, 400, 'body.title'],
     [{ groupId: randomUUID() }, 400, 'body.groupId'],
-  ])('a plan with %j is refused and named', async (more, status, path) => {
+  ])('a plan with %j is rejected with the field path', async (more, status, path) => {
     const gatheringId = randomUUID()
     const refused = await recorder.refusal(putGathering, { params: at(gatheringId), body: planFor(['THEME_DAY'], more) })
     expect(refused).toMatchObject({ status, fields: [{ path }] })
     expect(await recorder.refusal(getGathering, { params: at(gatheringId) })).toMatchObject({ status: 404 })
   })
 
-  test('a committee meeting and a theme day have different rosters and are planned apart; one id is one segment', async () => {
+  test('a committee meeting cannot be combined with a theme day, and a segment id cannot be reused', async () => {
     const both = planFor(['COMMITTEE_MEETING', 'THEME_DAY'])
     expect(await recorder.refusal(putGathering, { params: at(randomUUID()), body: both })).toMatchObject({ code: 'KIND_NOT_APPLICABLE' })
     const first = planFor(['THEME_DAY'])
@@ -536,7 +534,7 @@ describe('what does not fit', () => {
     expect(await recorder.refusal(putGathering, { params: at(randomUUID()), body: second })).toMatchObject({ code: 'ID_TAKEN' })
   })
 
-  test('a group meeting names a group of the branch, and only its members are expected', async () => {
+  test('a group meeting requires a group of the branch and expects only its members', async () => {
     const { id: groupId } = await foundGroup(testApp, testApp.node('甲村党支部'), '甲村第一党小组', ids.slice(4, 7))
     expect(await recorder.refusal(putGathering, { params: at(randomUUID()), body: planFor(['GROUP_MEETING']) })).toMatchObject({
       fields: [{ path: 'body.groupId' }],
@@ -553,14 +551,14 @@ describe('what does not fit', () => {
     [{ hostId: randomUUID() }, 'body.hostId'],
     [{ speeches: [{ memberId: randomUUID(), gist: '外人' }] }, 'body.speeches.0.memberId'],
     [{ fileIds: [randomUUID()] }, 'body.fileIds.0'],
-  ])('a record with %j is refused and named', async (more, path) => {
+  ])('a record with %j is rejected with the field path', async (more, path) => {
     const gatheringId = await begun(9)
     const refused = await recorder.refusal(putRecord, { params: at(gatheringId), body: recordFor(await see(gatheringId), more) })
     expect(refused).toMatchObject({ status: 400, fields: [{ path }] })
     expect(await see(gatheringId)).toMatchObject({ state: 'IN_PROGRESS' })
   })
 
-  test('an empty record is not confirmed', async () => {
+  test('an empty record cannot be confirmed', async () => {
     const gatheringId = await begun(9)
     await write(gatheringId, { minutes: ' ', agenda: [] })
     const { version } = await see(gatheringId)
@@ -569,7 +567,7 @@ describe('what does not fit', () => {
     })
   })
 
-  test('a gathering is found at its own organisation only, and not by other branches', async () => {
+  test('another branch cannot read, list or overwrite a gathering', async () => {
     const gatheringId = await planned()
     const other = await testApp.signIn('BRANCH_SECRETARY', '乙村党支部')
     expect(await other.refusal(getGathering, { params: at(gatheringId) })).toMatchObject({ status: 404 })
@@ -580,7 +578,7 @@ describe('what does not fit', () => {
     expect(items).toEqual([])
   })
 
-  test('lists are paged and hold each gathering once', async () => {
+  test('paging returns each gathering exactly once', async () => {
     const { organisationId } = at('')
     const all = (await recorder.call(listGatherings, { params: { organisationId }, query: { limit: 200 } })).items.map((item) => item.id)
     const paged: string[] = []
@@ -598,8 +596,7 @@ describe('what does not fit', () => {
   })
 })
 
-// Was: phone and console each had a table of their own of what may be done where.
-test('everybody is told what they may do with it now', async () => {
+test('the response lists the steps that each role may take in each state', async () => {
   const gatheringId = await planned()
   const steps = () => Promise.all([recorder, secretary, member].map(async (person) => (await see(gatheringId, person)).may.join(' ')))
   expect(await steps()).toEqual(['plan notify start cancel postpone', 'plan notify start cancel postpone', ''])

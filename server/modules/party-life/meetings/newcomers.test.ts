@@ -1,4 +1,4 @@
-/** Rosters follow the branch: who comes after the notice is told, who has gone is not, and a corrected day of one changes nothing for others. */
+/** Tests that rosters reflect membership changes: new members are added and notified, and former members are left out. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import * as meetings from '#contract/party-life/meetings'
@@ -33,8 +33,7 @@ const bodyOf = (plannedStart = start) => ({
 })
 const idsOn = ({ roster }: { roster: { memberId: string }[] }) => roster.map(({ memberId }) => memberId)
 
-// Was: whoever joined between the notice and the day heard nothing, and nobody could mark them as present.
-test('whoever comes after the notice is told, and is on the roll of what has begun', async () => {
+test('a member who joins after the notice is notified and added to announced and running gatherings', async () => {
   const [told, going] = [randomUUID(), randomUUID()].map((gatheringId) => ({ organisationId: organisationId(), gatheringId }))
   if (told === undefined || going === undefined) throw new Error('two gatherings')
   await secretary.call(meetings.putGathering, { params: told, body: bodyOf() })
@@ -49,8 +48,7 @@ test('whoever comes after the notice is told, and is on the roll of what has beg
   expect((await self.call(listNotifications)).items.map(({ title }) => title.zh).join()).toContain('党员大会')
 })
 
-// Was: "saved" was answered and the gathering stayed where it had been put off to.
-test('a plan that was put off can be set back to its first time', async () => {
+test('a postponed gathering can be set back to its original time', async () => {
   const params = { organisationId: organisationId(), gatheringId: randomUUID() }
   const body = bodyOf()
   await secretary.call(meetings.putGathering, { params, body })
@@ -62,8 +60,7 @@ test('a plan that was put off can be set back to its first time', async () => {
   expect(back.plannedStart).toBe(start)
 })
 
-// Was: 已出党 alone left them on the rosters, with a vote.
-test('whoever is marked as a former member is expected no more', async () => {
+test('a former member is no longer expected', async () => {
   const [, left = ''] = members
   const params = { organisationId: organisationId(), memberId: left }
   const body = { stage: 'FORMER' as const, membership: 'NORMAL' as const, reason: '录错了' }
@@ -73,8 +70,7 @@ test('whoever is marked as a former member is expected no more', async () => {
   expect(idsOn(await secretary.call(meetings.notifyGathering, { params: gathering }))).not.toContain(left)
 })
 
-// Was: one member's day corrected to 2015, and a meeting of last month expected that one only.
-test('since when one belongs says nothing of the others', async () => {
+test("backdating one member's affiliation does not remove the others from a past roster", async () => {
   const secretaryThere = await testApp.signIn('BRANCH_SECRETARY', '丙村党支部')
   const there = testApp.node('丙村党支部').id
   const bodies = ['白小梅', '罗阿文', '普永福'].map((name) => ({ memberId: randomUUID(), body: memberBody({ name }) }))

@@ -1,6 +1,6 @@
 /**
- * Telling those on the roster: time, place and agenda, once; and again whenever what they were told is no longer so. The newest notice of a
- * gathering takes the place of the one before, so that many changes are one line in the inbox.
+ * Sends a gathering's time, place and agenda to the roster, and sends them again after a relevant change. Each notice replaces the previous
+ * one, so the inbox has one entry per gathering.
  */
 import { segmentKinds } from '#contract/party-life/meetings'
 import { isCommittee, recordKeepers } from '#contract/roles'
@@ -16,7 +16,7 @@ const moved = (told: Told, { plannedStart, plannedEnd }: Stored) =>
 
 const kindsOf = ({ segments }: Stored) => segments.map(({ kind }) => kind)
 
-/** What the notice is about, or undefined when everything is still as it was told. */
+/** Returns the heading for a new notice, or undefined if nothing relevant changed since the last one. */
 function news(told: Told | null, gathering: Stored): LocalizedText | undefined {
   if (told === null) return { zh: '会议通知', en: 'Notice' }
   if (moved(told, gathering)) return { zh: '改期通知', en: 'New time' }
@@ -26,7 +26,7 @@ function news(told: Told | null, gathering: Stored): LocalizedText | undefined {
   return undefined
 }
 
-/** Tells everybody on the roster. Whoever knows already what there is to know is not told again, newcomers are. */
+/** Notifies everyone on the roster who has not yet received the current notice. */
 export async function tellRoster(ctx: Context, organisation: Node, id: string, putOff?: Told['putOff']): Promise<void> {
   const gathering = await stored(ctx, organisation, id)
   const { told, plannedStart: start, plannedEnd: end, place, mode } = gathering
@@ -40,14 +40,14 @@ export async function tellRoster(ctx: Context, organisation: Node, id: string, p
   }
   const again: LocalizedText = times === 1 ? { zh: '会议通知', en: 'Notice' } : { zh: '改期通知', en: 'New time' }
   const invited = await send(ctx, organisation, { ...gathering, told: now }, what ?? again, times)
-  // The limit is for people: what follows by itself may not stand still because of it.
+  // Only user requests are rate-limited. The limit must not block a projection.
   if (invited > 0 && ctx.caller.account !== null) await rateLimit(ctx, 'invitation', hashOf(organisation.id), mostInvitations, 86_400)
 }
 
-/** So many times a day one organisation tells people who are not its own. */
+/** Maximum times per day that an organisation can notify invitees from outside. */
 const mostInvitations = 30
 
-/** Tells everybody who was told of it that it does not take place. */
+/** Notifies the roster that the gathering is cancelled. */
 export const tellCancelled = (ctx: Context, organisation: Node, gathering: Stored): Promise<number> =>
   send(ctx, organisation, gathering, { zh: '活动取消', en: 'Cancelled' }, (gathering.told?.times ?? 0) + 1)
 
@@ -69,12 +69,12 @@ const timeEn = new Intl.DateTimeFormat('en-GB', {
   minute: '2-digit',
 })
 
-/** Time, place and what will be talked about; of what is called off, why. */
+/** Builds the notice body: time, place and agenda, or the reason for a cancellation. */
 function bodyOf({ title, plannedStart, place, segments, agenda, told, cancelReason }: Stored): LocalizedText {
   const start = new Date(plannedStart)
   if (cancelReason !== '')
     return { zh: `原定${time.format(start)}。原因：${cancelReason}`, en: `It was to be on ${timeEn.format(start)}. Why: ${cancelReason}` }
-  // What the title does not say.
+  // Segment kinds that the title does not mention.
   const more = segments.map(({ kind }) => within(segmentKinds.words[kind])).filter(({ zh }) => !title.includes(zh))
   const items = agenda.map((item, n) => `${n + 1}. ${item.title}`)
   const putOff = told?.putOff
@@ -96,7 +96,7 @@ function bodyOf({ title, plannedStart, place, segments, agenda, told, cancelReas
   return { zh: said.map(({ zh }) => zh).join('。'), en: said.map(({ en }) => en).join('. ') }
 }
 
-/** Why this person is told. */
+/** Explains why this person receives the notice. */
 function whyTold({ name, kind }: Node, { capacity, state }: Roster[number]): LocalizedText {
   if (capacity === 'OBSERVER') return { zh: `${name}请您列席这次活动。`, en: `${name} invites you to sit in.` }
   if (capacity === 'LEADER') {
@@ -121,7 +121,7 @@ function whyTold({ name, kind }: Node, { capacity, state }: Roster[number]): Loc
 
 const isInvited = ({ capacity }: Roster[number]) => capacity === 'OBSERVER' || capacity === 'LEADER'
 
-/** What is said: to the organisation's own people with its words, to others that there is something and when. */
+/** Builds a person's notice. Invitees get only the organisation and time, without the sender's free text. */
 function saidTo(
   row: Roster[number],
   { name }: Node,
@@ -137,7 +137,7 @@ function saidTo(
     : { title: { zh: `${what.zh}：${gathering.title}`, en: `${what.en}: ${gathering.title}` }, body: bodyOf(gathering) }
 }
 
-/** Tells those who keep the records here of what a member said. @param once under which it is told once */
+/** Notifies the officers who manage records of a member's leave or contribution. The message's `once` is its deduplication key. */
 export async function tellKeepers(
   ctx: Context,
   organisation: Node,
@@ -150,7 +150,11 @@ export async function tellKeepers(
   await notifyAll(ctx, keepers, { ...said, because, href })
 }
 
-/** @param times how often something has been told of this gathering, this time included @returns how many were told who are not the organisation's own */
+/**
+ * Sends a notice to everyone on the roster who has an account.
+ * @param noticeNumber number of notices for this gathering, including this one
+ * @returns the number of invitees notified
+ */
 async function send(ctx: Context, organisation: Node, gathering: Stored, what: LocalizedText, times: number): Promise<number> {
   const roster = await rosterRows(ctx, organisation.county, gathering.id)
   const accounts = await accountsOf(
@@ -167,7 +171,7 @@ async function send(ctx: Context, organisation: Node, gathering: Stored, what: L
           kind: 'meetings.notice',
           ...saidTo(row, organisation, what, gathering),
           because: whyTold(organisation, row),
-          // Of a branch that has ended its members see nothing but what was theirs.
+          // Members of a dissolved branch can no longer open its gatherings, so link to their own list.
           href: organisation.ended ? '/meetings' : `/meetings/${organisation.id}/${gathering.id}`,
           once: `meetings.notice:${gathering.id}:${times}`,
           insteadOf: `meetings.notice:${gathering.id}:${times - 1}`,

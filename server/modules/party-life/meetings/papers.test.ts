@@ -1,4 +1,4 @@
-/** Papers of a record are read by those who may read the record, and by nobody else. */
+/** Tests that only the people who can read a record can open its attachments. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { putFile } from '#contract/portal/files'
@@ -27,7 +27,10 @@ async function upload(name: string): Promise<string> {
   return fileId
 }
 
-/** A gathering whose record has this paper. @returns its parameters */
+/**
+ * Creates a gathering whose record has this attachment.
+ * @returns its path parameters
+ */
 async function recorded(kind: 'THEME_DAY' | 'COMMITTEE_MEETING', fileId: string) {
   const params = { organisationId: testApp.node('甲村党支部').id, gatheringId: randomUUID() }
   const [start, end] = [-7200_000, -3600_000].map((ms) => new Date(Date.now() + ms).toISOString()) as [string, string]
@@ -51,7 +54,7 @@ async function recorded(kind: 'THEME_DAY' | 'COMMITTEE_MEETING', fileId: string)
   return params
 }
 
-test('the secretary opens what the recorder attached; other branches and other files stay closed', async () => {
+test('the secretary can open an attachment but not an unattached file, and other branches can open neither', async () => {
   const [attached, kept] = [await upload('签到表.pdf'), await upload('草稿.pdf')]
   const params = await recorded('THEME_DAY', attached)
   const secretary = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部')
@@ -66,8 +69,7 @@ test('the secretary opens what the recorder attached; other branches and other f
   expect(await neighbour.refusal(getGatheringFile, { params: own })).toMatchObject({ status: 404 })
 })
 
-// Was: whoever of the branch had the address of a paper opened it, though the committee's meeting was closed to them.
-test('a paper of the committee opens for those who may read its meeting', async () => {
+test("a committee meeting's attachment opens only for members who can read the meeting", async () => {
   const organisationId = testApp.node('甲村党支部').id
   const seat = { role: '委员', name: '某', from: '2024-01-01', until: null, source: 'ELECTED' } as const
   await testApp.inside(async (ctx) => {

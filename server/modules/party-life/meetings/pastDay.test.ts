@@ -1,7 +1,4 @@
-/**
- * What is written up later is judged by its day: who belonged then, who sat on the committee, who was away. Seen to fail as it was: a meeting of last
- * month, written up after 26 people had come to the branch, expected 37 and was invalid with all 11 there.
- */
+/** Tests that a gathering entered later uses the roster of the day on which it was held, not today's members. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { putMember, putStanding } from '#contract/directory/members'
@@ -30,7 +27,7 @@ beforeAll(async () => {
 })
 afterAll(() => testApp.close())
 
-/** A general meeting of that day, entered now. */
+/** Plans and starts a general meeting dated `thatDay`. */
 async function writtenUp(start = at) {
   const params = { organisationId: testApp.node('甲村党支部').id, gatheringId: randomUUID() }
   const segments = [{ id: randomUUID(), kind: 'GENERAL_MEETING' as const }]
@@ -40,7 +37,7 @@ async function writtenUp(start = at) {
 const expectedAt = ({ roster }: { roster: { memberId: string; expected: boolean }[] }) =>
   roster.filter(({ expected }) => expected).map(({ memberId }) => memberId)
 
-test('expected are those who belonged on the day, also somebody who has left since', async () => {
+test('the roster has the members of that day, including one who has since left', async () => {
   expect(expectedAt((await writtenUp()).gathering).toSorted()).toEqual(members.toSorted())
   const [left = ''] = members
   const params = { organisationId: testApp.node('甲村党支部').id, memberId: left }
@@ -52,7 +49,7 @@ test('expected are those who belonged on the day, also somebody who has left sin
   expect(expectedAt(now.gathering)).not.toContain(left)
 })
 
-test('begun by mistake under today, it is judged by the day the record names', async () => {
+test("a gathering started with today's date gets the roster of the date in its record", async () => {
   const { params, gathering } = await writtenUp(new Date().toISOString())
   expect(expectedAt(gathering)).toHaveLength(36)
   const recorded = await secretary.call(putRecord, {
@@ -70,7 +67,7 @@ test('begun by mistake under today, it is judged by the day the record names', a
   expect(expectedAt(recorded).toSorted()).toEqual(members.toSorted())
 })
 
-test('a branch whose file begins later expects its first people, not nobody', async () => {
+test("a gathering held before any affiliation began expects the branch's first members", async () => {
   const other = await testApp.signIn('BRANCH_SECRETARY', '乙村党支部')
   await testApp.addMembers('乙村党支部', 3)
   const params = { organisationId: testApp.node('乙村党支部').id, gatheringId: randomUUID() }
@@ -79,8 +76,7 @@ test('a branch whose file begins later expects its first people, not nobody', as
   expect(expectedAt(await other.call(meetings.startGathering, { params, body: { at } }))).toHaveLength(3)
 })
 
-// Was: the second correction closed the membership, and the third answered 500.
-test('since when somebody belongs can be put right as often as needed', async () => {
+test("a member's affiliation date can be corrected repeatedly", async () => {
   const other = await testApp.signIn('BRANCH_SECRETARY', '乙村党支部')
   const params = { organisationId: testApp.node('乙村党支部').id, memberId: randomUUID() }
   const body = memberBody({ name: '白小梅' })

@@ -1,4 +1,4 @@
-/** Planning a gathering: what kinds it is of, when and where; the same request twice is the same gathering once. */
+/** Plans, postpones and cancels gatherings. All three are idempotent. */
 import { isCommittee } from '#contract/roles'
 import { kindsHeldAt } from '#contract/party-life/meetings'
 import type * as contract from '#contract/party-life/meetings'
@@ -21,7 +21,10 @@ const branchKinds = ['BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'FLOATING_ORG', 'G
 const notApplicable = (zh: string, en: string) =>
   new DomainError('KIND_NOT_APPLICABLE', { sentence: { zh, en }, fields: [{ path: 'body.segments', message: `${zh} / ${en}` }] })
 
-/** Does the organisation hold such gatherings, and can these kinds be one? @throws DomainError KIND_NOT_APPLICABLE, INVALID */
+/**
+ * Checks that this organisation or group can hold gatherings of these kinds.
+ * @throws DomainError KIND_NOT_APPLICABLE, INVALID
+ */
 async function checkKinds(ctx: Context, organisation: MeetingScope, { segments, groupId }: Plan): Promise<void> {
   const { name } = organisation
   if (organisation.groupId !== undefined && (groupId !== organisation.groupId || !segments.some(({ kind }) => kind === 'GROUP_MEETING'))) {
@@ -59,8 +62,7 @@ async function checkKinds(ctx: Context, organisation: MeetingScope, { segments, 
 }
 
 /**
- * Plans a gathering or changes the plan. Those who were told already are told again when its time or place changes, and whoever is
- * invited now is told too.
+ * Creates or updates a plan. If the notice was already sent, a new time or place is announced and new invitees are notified.
  * @throws DomainError KIND_NOT_APPLICABLE, INVALID, ID_TAKEN, STALE_VERSION, WRONG_STATE
  */
 export async function plan(ctx: Context, organisation: MeetingScope, id: string, input: Plan): Promise<void> {
@@ -86,7 +88,7 @@ export async function plan(ctx: Context, organisation: MeetingScope, id: string,
   if (before !== undefined) {
     const foreign = organisation.groupId !== undefined && before.groupId !== organisation.groupId
     if (before.organisationId !== organisation.id || foreign) throw new DomainError('ID_TAKEN')
-    // Sent again; but whoever has seen that it was postponed may set the old time anew.
+    // The same content is a retry, unless the caller has seen a postponement and is restoring the original time.
     if (before.contentHash.equals(hash) && (before.unmoved || version !== before.version)) return
     if (version !== before.version) throw new DomainError(version === undefined ? 'ID_TAKEN' : 'STALE_VERSION')
     assertMay('plan', before.state)
@@ -103,7 +105,7 @@ export async function plan(ctx: Context, organisation: MeetingScope, id: string,
   const planned = { groupId, path, title, mode, place, plannedStart, plannedEnd, hostId, agenda, guests, contentHash: hash }
   const again = before === undefined ? {} : { revision: before.revision + 1, revisedAt: ctx.now }
   const segments = input.segments.map((segment, n) => ({ county, ...segment, gatheringId: id, place: n + 1, plannedStart }))
-  // Sent together: the order is kept, and one round trip is enough for all.
+  // Pipelined into one round trip. The statements run in order.
   await Promise.all([
     ctx.query(
       save('meetings.gathering', before, { county, id }, { ...planned, ...again }, { organisationId: organisation.id, state: 'PLANNED' }),
@@ -115,7 +117,7 @@ export async function plan(ctx: Context, organisation: MeetingScope, id: string,
   ctx.happened('meetings.gathering.planned', organisation, id)
 }
 
-/** If it was told already, the roster of today hears what has changed. */
+/** Refreshes the roster and announces the changes, if the notice was already sent. */
 async function tellAgain(ctx: Context, organisation: MeetingScope, id: string, putOff?: Told['putOff']): Promise<void> {
   const gathering = await stored(ctx, organisation, id)
   if (gathering.told === null) return
@@ -124,8 +126,8 @@ async function tellAgain(ctx: Context, organisation: MeetingScope, id: string, p
 }
 
 /**
- * Sets another time. Whoever was told of the old one is told of the new one, and why; where nobody was told, only the plan changes.
- * @throws DomainError INVALID when the new time is past, or the one that was told already
+ * Sets a new time. If the notice was already sent, notifies the roster of the new time and the reason.
+ * @throws DomainError INVALID if the new time is in the past or equals the announced time
  */
 export async function postpone(
   ctx: Context,
@@ -152,7 +154,7 @@ export async function postpone(
   ctx.happened('meetings.gathering.postponed', organisation, id, { data: { reason: input.reason, from: gathering.plannedStart } })
 }
 
-/** Calls it off. Whoever was told of it is told. */
+/** Cancels a gathering. If the notice was already sent, notifies the roster. */
 export async function cancel(ctx: Context, organisation: MeetingScope, id: string, reason: string): Promise<void> {
   const gathering = await stored(ctx, organisation, id, true)
   if (gathering.state === 'CANCELLED') return

@@ -1,4 +1,4 @@
-/** What is planned and who is expected, as the duties read it for reminders and for those who need a call. */
+/** Queries for planned gatherings and expected members, used by duty reminders and the call list. */
 import { mergedInto } from '#modules/directory/organisations'
 import { type Context, type Node, sql } from '#platform'
 import type { HeldSegment } from './confirmed.ts'
@@ -15,7 +15,7 @@ export interface PlannedGathering {
 
 const dayPlanned = sql`(g.planned_start at time zone 'Asia/Shanghai')::date`
 
-/** Gatherings of these organisations planned within [from, until], in whatever state but called off. */
+/** Lists these organisations' gatherings planned within [from, until], except cancelled ones. */
 export async function plannedGatherings(
   ctx: Context,
   counties: readonly string[],
@@ -37,15 +37,15 @@ export interface Awaited {
   title: string
   plannedStart: string
   place: string
-  /** It was to be, and was called off. */
+  /** True if the gathering was cancelled. */
   calledOff: boolean
   memberId: string
   name: string
 }
 
 /**
- * Who has been told of a gathering of this organisation still to come, is expected there and has not said otherwise; soonest first. Of one that was
- * called off too, until its hour: whoever was told by telephone that it takes place has to hear that it does not.
+ * Lists the members expected at this organisation's announced future gatherings, soonest first. Includes cancelled gatherings until their
+ * start time, because members invited by phone must also be phoned about the cancellation.
  */
 async function awaitedBy(ctx: Context, { county, id }: Node): Promise<Awaited[]> {
   return ctx.query(sql<Awaited>`
@@ -55,11 +55,14 @@ async function awaitedBy(ctx: Context, { county, id }: Node): Promise<Awaited[]>
       and a.expected and a.state = 'EXPECTED' order by g.planned_start, g.id, a.name, a.member_id`)
 }
 
-/** Whom this organisation awaits, and who came to it from a branch whose gatherings were called off by the merger: nobody is left there to ring them. */
+/**
+ * Lists the expected members of this organisation and of branches merged into it. A merged branch has no officer left to phone members
+ * about its cancelled gatherings.
+ */
 export async function awaitedAt(ctx: Context, node: Node): Promise<Awaited[]> {
   const awaited = await awaitedBy(ctx, node)
   for (const merged of await mergedInto(ctx, node.id)) {
-    // The roster lies outside the caller's scope.
+    // The merged branch's roster is outside the caller's scope.
     awaited.push(...(await ctx.as({ ...ctx.caller, post: { ...ctx.post, node: merged } }, (part) => awaitedBy(part, merged))))
   }
   return awaited

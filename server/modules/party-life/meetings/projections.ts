@@ -1,4 +1,4 @@
-/** Gatherings and exemptions follow their organisation when it moves; when it ends, what lay ahead is called off. */
+/** Updates paths when an organisation moves, cancels future gatherings when it ends, and updates rosters when its members change. */
 import { findNode, followingMoves, type OpenWork, touchedBy } from '#modules/directory/organisations'
 import { type Context, type Projection, type LocalizedText, sql } from '#platform'
 import { type MeetingScope, reachOf } from './scope.ts'
@@ -10,7 +10,7 @@ import { heldIn, stored } from './read.ts'
 
 export const followOrganisations = followingMoves('meetings', ['meetings.gathering', 'meetings.exemption'])
 
-/** SQL: gatherings `g` of a branch, or of one group of it, that have not begun and lie ahead. */
+/** SQL condition: `g` is a future gathering of this branch or group that has not started. */
 const ahead = (ctx: Context, branch: MeetingScope) => sql`
   ${heldIn(branch)} and state in ('PLANNED', 'NOTIFIED', 'POSTPONED') and planned_start > ${ctx.now}`
 
@@ -28,18 +28,18 @@ export const cancelAfterEnd: Projection = {
       if (branch.groupId === undefined) await handUp(ctx, branch)
     }
   },
-  // A gathering that was called off stays so.
+  // Nothing to reset: a cancelled gathering stays cancelled.
   async reset() {},
 }
 
-/** Records that wait for confirmation are the superior's turn now, and nobody else's. */
+/** Asks the superior to confirm a dissolved branch's unconfirmed records, and retracts the earlier requests. */
 async function handUp(ctx: Context, branch: MeetingScope): Promise<void> {
   const unconfirmed = await ctx.query(sql<{ id: string }>`
     select id from meetings.gathering where county = ${branch.county} and organisation_id = ${branch.id} and state = 'DRAFT_MINUTES'`)
   for (const { id } of unconfirmed) await tellConfirmers(ctx, branch, await stored(ctx, branch, id))
 }
 
-/** Whoever comes to the branch after the notice is told too, and is on the roll of what goes on; whoever left it is expected no more. */
+/** Adds new members to announced and running gatherings, and removes members who have left. */
 export const keepRosters: Projection = {
   name: 'meetings.keepRosters',
   listens: ['members.member.registered', 'members.member.changed', 'members.member.transferred'],
@@ -47,11 +47,14 @@ export const keepRosters: Projection = {
     const came = new Set(events.flatMap(({ type, nodeId }) => (type === 'members.member.registered' ? [nodeId] : [])))
     for (const nodeId of touchedBy(events)) await keepRostersOf(ctx, nodeId, came.has(nodeId))
   },
-  // Rosters are records; what was told stays told.
+  // Nothing to reset: rosters are source records, and sent notices cannot be undone.
   async reset() {},
 }
 
-/** Brings the rosters of what members of a branch were told of up to its people of today, and tells newcomers. @param going also what is going on */
+/**
+ * Updates the rosters of a branch's announced gatherings to its current members, and notifies the new ones.
+ * @param includeInProgress also update gatherings that are in progress
+ */
 export async function keepRostersOf(ctx: Context, nodeId: string, going: boolean): Promise<void> {
   const branch = await findNode(ctx, nodeId)
   if (branch === undefined || branch.ended) return
@@ -60,11 +63,11 @@ export async function keepRostersOf(ctx: Context, nodeId: string, going: boolean
       or (county = ${branch.county} and organisation_id = ${branch.id} and state = 'IN_PROGRESS' and ${going})`)
   for (const { id } of open) {
     const gathering = await stored(ctx, branch, id, true)
-    // It may have been called off while this waited.
+    // The gathering may have been cancelled while this transaction waited for the lock.
     if (!['PLANNED', 'NOTIFIED', 'POSTPONED', 'IN_PROGRESS'].includes(gathering.state)) continue
     await snapshotRoster(ctx, branch, gathering, gathering.heldOn ?? undefined)
     if (gathering.state !== 'IN_PROGRESS') await tellRoster(ctx, branch, id)
-    // Phones that hold the gathering fetch its roll anew.
+    // Makes phones that have cached the gathering reload its roster.
     ctx.emit({
       type: 'meetings.roster.kept',
       county: branch.county,
@@ -83,7 +86,7 @@ interface Open {
   unconfirmed: number
 }
 
-/** What an organisation that is to end has planned, and what it has to finish first. */
+/** Describes the effects of dissolving an organisation on its gatherings, and the unfinished ones that block it. */
 export async function openAt(ctx: Context, { id }: { id: string }): Promise<OpenWork> {
   const node = await findNode(ctx, id)
   if (node === undefined) return { effects: [], blockers: [] }

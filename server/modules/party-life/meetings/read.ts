@@ -1,4 +1,4 @@
-/** Reading gatherings inside a scope, one or a list of them. */
+/** Scoped queries for gatherings and rosters. */
 import type { z } from 'zod'
 import {
   type AttendanceRow,
@@ -28,16 +28,16 @@ export const rowColumns = sql`g.id, g.county, g.organisation_id, g.title, g.stat
 const attendanceColumns = sql`a.member_id as "memberId", a.name, null::jsonb as apart, a.capacity, a.has_vote as "hasVote", a.expected, a.state, a.leave_reason as "leaveReason",
   a.coming_at is not null as coming, a.confirmed_by as "confirmedBy", a.device_at as "deviceAt", a.confirmed_at as "confirmedAt"`
 
-/** What those on the roster were told last, and how many times something was told. */
+/** The content of the last notice sent. `times` is the number of notices so far. */
 export interface Told {
   start: string
   end: string | null
   place: string
   mode: string
-  /** Missing where it was told before this was kept. */
+  /** Missing in notices sent by earlier versions. */
   kinds?: string[]
   times: number
-  /** When it was first to be, and why it is not: of the last time it was put off. */
+  /** The previous start time and the reason of the latest postponement. */
   putOff?: { from: string; reason: string }
 }
 
@@ -61,13 +61,14 @@ export type Stored = Omit<
   /** Accounts that changed any part of the record. */
   hands: string[]
   fileIds: string[]
-  /** Of the last record sent; empty when that was given back. */
+  /** Hash of the last submitted record. Empty if that record was returned for correction. */
   recordHash: Buffer | null
 }
 
 /**
- * One gathering of exactly this organisation, or of exactly this group of it, optionally locked for a change. It is found by its key: the rest
- * stands in `is true`, or the planner would go through all gatherings of the organisation. @throws DomainError NOT_FOUND
+ * Loads a gathering of exactly this organisation or group, and optionally locks it. The scope condition is wrapped in `is true`, so that
+ * the planner uses the primary key instead of scanning the organisation's gatherings.
+ * @throws DomainError NOT_FOUND
  */
 export async function stored(ctx: Context, organisation: MeetingScope, id: string, lock = false): Promise<Stored> {
   const row = await ctx.get(sql<Omit<Stored, 'aboveBranches'>>`
@@ -79,11 +80,11 @@ export async function stored(ctx: Context, organisation: MeetingScope, id: strin
   return { ...row, aboveBranches: isCommittee(organisation) }
 }
 
-/** SQL: is it of exactly this organisation, or of exactly this group of it? */
+/** SQL condition: gathering `g` belongs to exactly this organisation or group. */
 export const heldIn = ({ county, id, groupId }: MeetingScope) => sql<boolean>`
   g.county = ${county} and g.organisation_id = ${id} ${groupId === undefined ? sql`` : sql`and g.group_id = ${groupId}`}`
 
-/** Everybody on the roster in the order of their names, those who are only invited after the others. */
+/** Lists the roster by name, with expected people before invitees. */
 export async function rosterRows(ctx: Context, county: string, gatheringId: string): Promise<Roster> {
   const rows = await ctx.query(sql<Roster[number]>`
     select ${attendanceColumns} from meetings.attendance a where a.county = ${county} and a.gathering_id = ${gatheringId} order by a.member_id`)
@@ -93,8 +94,8 @@ export async function rosterRows(ctx: Context, county: string, gatheringId: stri
 export const isFellow = ({ caller: { post } }: Context): boolean => post?.role === 'MEMBER' || post?.role === 'GUEST'
 
 /**
- * SQL: what a member may open of gathering `g`: the committee's own meetings only with a seat in it, or invited.
- * @returns nothing for whoever acts in an office
+ * Returns SQL conditions that limit which gatherings `g` a member can read. A committee meeting requires a seat or an invitation.
+ * @returns no conditions for officers and seat holders
  */
 export async function openToFellow(ctx: Context, organisationId: string): Promise<RawBuilder<boolean>[]> {
   if (!isFellow(ctx) || (await isSeated(ctx, organisationId))) return []
@@ -104,17 +105,17 @@ export async function openToFellow(ctx: Context, organisationId: string): Promis
   ]
 }
 
-/** @throws DomainError NOT_FOUND for a member who may not open it */
+/** @throws DomainError NOT_FOUND if the caller is a member who may not read the gathering */
 export async function mustBeOpen(ctx: Context, { id: organisationId, county }: MeetingScope, id: string): Promise<void> {
   const [open] = await openToFellow(ctx, organisationId)
   if (open !== undefined) await ctx.get(sql`select from meetings.gathering g where g.county = ${county} and g.id = ${id} and ${open}`)
 }
 
 export const settled = ['CONFIRMED', 'ARCHIVED']
-/** Whatever has begun, whether it is on record yet or not. */
+/** States of a gathering that has started, confirmed or not. */
 export const begun = ['IN_PROGRESS', 'DRAFT_MINUTES', ...settled]
 
-/** SQL: how many people are marked present at gathering `g`, by their own sign-in or by roll-call. */
+/** SQL: the number of people marked present at gathering `g`, by check-in or roll call. */
 export const there = sql`(
   select count(*)::int from meetings.attendance a
   where a.county = g.county and a.gathering_id = g.id and a.state in ('PRESENT_ONSITE', 'PRESENT_ONLINE'))`
@@ -126,13 +127,13 @@ export async function named<Row extends ListRow>(ctx: Context, rows: Row[]): Pro
   return rows.map((row) => ({ ...row, organisationName: names.get(row.organisationId) ?? '' }))
 }
 
-/** SQL: is it planned within these days, both included? */
+/** SQL conditions: the planned start is within the inclusive date range. */
 export const plannedWithin = ({ from, until }: { from?: string | undefined; until?: string | undefined }, start = sql`g.planned_start`) => [
   ...(from === undefined ? [] : [sql<boolean>`${start} >= ${`${from}T00:00:00+08:00`}::timestamptz`]),
   ...(until === undefined ? [] : [sql<boolean>`${start} < ${`${until}T00:00:00+08:00`}::timestamptz + interval '1 day'`]),
 ]
 
-/** Ids of the gatherings held exactly here within these days, not of those below; newest first. */
+/** Lists the ids of this branch's own gatherings in a date range, newest first. Excludes descendants. */
 export async function listOwn(ctx: Context, branch: MeetingScope, days: { from: string; until: string }, most: number): Promise<string[]> {
   const rows = await ctx.query(sql<{ id: string }>`
     select g.id from meetings.gathering g where ${sql.join([heldIn(branch), ...plannedWithin(days)], sql` and `)}
@@ -172,8 +173,8 @@ export async function listMine(ctx: Context, counties: readonly string[], query:
   }
 }
 
-/** Moments inside jsonb keep PostgreSQL's own spelling; bring them to ISO 8601 in UTC. */
+/** Converts a timestamp from PostgreSQL's jsonb format to ISO 8601 in UTC. */
 const utc = (moment: string | null) => (moment === null ? null : new Date(moment).toISOString())
 
-/** The legal date of a moment. */
+/** Returns the date of a timestamp in Asia/Shanghai. */
 export const heldOn = (moment: string) => dayOf(new Date(moment))

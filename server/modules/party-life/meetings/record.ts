@@ -1,4 +1,4 @@
-/** The record: what was said and resolved, written by one person, to be confirmed by another. */
+/** Writes a gathering's record: minutes, speeches and resolutions. A second person confirms it later. */
 import { resolutionKindsAt } from '#contract/party-life/meetings'
 import type * as recording from '#contract/party-life/record'
 import type { BodyOf } from '#contract/operation'
@@ -15,11 +15,14 @@ import { set } from './steps.ts'
 type Input = BodyOf<typeof recording.putRecord>
 type Resolutions = readonly Input['resolutions'][number][]
 
-/** Each resolution by the rule of its kind. @throws DomainError VOTES_DO_NOT_ADD_UP when more votes were cast than people could */
+/**
+ * Evaluates each resolution by the rule for its kind.
+ * @throws DomainError VOTES_DO_NOT_ADD_UP if there are more votes than voters
+ */
 export function judgeAll(resolutions: Resolutions, roster: Roster, gathering: Stored) {
   const counted = headsOf(roster)
   return resolutions.map((given, i) => {
-    // What was recorded before papers were counted has none.
+    // Older records have no ballot paper counts.
     const resolution = { ...given, papers: given.papers ?? null }
     const amiss = votesAmiss(resolution, counted)
     if (amiss !== undefined) {
@@ -29,7 +32,10 @@ export function judgeAll(resolutions: Resolutions, roster: Roster, gathering: St
   })
 }
 
-/** @throws DomainError INVALID for what is not decided there: cadres by a branch, admissions by a committee above */
+/**
+ * Rejects resolutions outside the organisation's authority: cadre decisions by a branch, or admissions by a higher committee.
+ * @throws DomainError INVALID
+ */
 function refuseForeign(resolutions: Resolutions, gathering: Stored): void {
   const foreign = resolutions.findIndex(({ kind }) => !resolutionKindsAt(gathering).includes(kind))
   if (foreign < 0) return
@@ -43,10 +49,7 @@ function refuseForeign(resolutions: Resolutions, gathering: Stored): void {
   )
 }
 
-/**
- * Writes the record; may be written again until it is confirmed. The same record sent twice is written once, also when the sender has
- * meanwhile seen what became of the first.
- */
+/** Writes or rewrites the record until it is confirmed. Idempotent, even if the retry carries the version created by the first request. */
 export async function record(ctx: Context, organisation: MeetingScope, id: string, input: Input): Promise<void> {
   const gathering = await stored(ctx, organisation, id, true)
   const { version, ...content } = input
@@ -57,7 +60,7 @@ export async function record(ctx: Context, organisation: MeetingScope, id: strin
   assertNoViolation(heldAmiss(input, ctx.now, organisation.county))
   const day = heldOn(input.actualStart)
   const when = { on: day, at: organisation.county }
-  // Written up later under the day it was held: who belonged then was expected.
+  // If the record gives a different day, rebuild the roster from the members of that day.
   if (day !== gathering.heldOn) await snapshotRoster(ctx, organisation, gathering, day)
   const roster = await rosterRows(ctx, organisation.county, id)
   assertNoViolation(rollAmiss(input, roster))
@@ -72,7 +75,7 @@ export async function record(ctx: Context, organisation: MeetingScope, id: strin
   const entry = { lateEntry: late, lateReason: late ? input.lateReason : '' }
   await set(ctx, gathering, { state: 'DRAFT_MINUTES', ...written, ...entry, ...recorder })
   await dropSignatures(ctx, gathering)
-  // What was written so far is kept; an empty page is signed by nobody.
+  // An empty draft is saved but not signed.
   if (input.sign && saysSomething(input)) {
     await putSignature(ctx, gathering, 'RECORDER')
     if (ctx.account.subjectId === input.hostId) await putSignature(ctx, gathering, 'HOST')
@@ -82,8 +85,9 @@ export async function record(ctx: Context, organisation: MeetingScope, id: strin
 }
 
 /**
- * After the roll was changed. Once the record is written, who was present decides about its resolutions, and whoever confirms has to look again.
- * @param ofOthers whoever changed it marked somebody else, and so has a hand in the record
+ * Handles an attendance change. If the record is written, re-evaluates its resolutions and raises its version, so the confirmer must review
+ * it again.
+ * @param isContributor whether the change makes the caller a contributor to the record
  */
 export async function rollChanged(ctx: Context, organisation: MeetingScope, before: Stored, ofOthers: boolean): Promise<void> {
   const { county, id, state } = before

@@ -1,4 +1,4 @@
-/** Meetings as procedures read them: what was resolved in confirmed records, and where something can still be put on the agenda. */
+/** Queries for procedures: resolutions in confirmed records, and gatherings that can still take an agenda item. */
 import type { z } from 'zod'
 import type { Resolution } from '#contract/party-life/meetings'
 import { type Context, sql } from '#platform'
@@ -13,7 +13,7 @@ export interface Resolved {
 
 const kinds = sql`array(select s.kind from meetings.segment s where s.county = g.county and s.gathering_id = g.id order by s.place) as kinds`
 
-/** Every vote of these organisations from a day on, as it stands after corrections, in the order in which they were taken. */
+/** Lists these organisations' confirmed resolutions from a day onwards, with amendments applied, in voting order. */
 export const resolvedSince = (ctx: Context, county: string, organisationIds: readonly string[], day: string): Promise<Resolved[]> =>
   ctx.query(sql<Resolved>`
     select g.id as "gatheringId", g.held_on, ${kinds}, r.resolution
@@ -25,13 +25,13 @@ interface ToMeet {
   id: string
   title: string
   day: string
-  /** It has begun, and its plan is changed no more. */
+  /** True if the gathering has started, so its plan can no longer change. */
   begun: boolean
   kinds: HeldSegment['kind'][]
   itemIds: string[]
 }
 
-/** Gatherings of an organisation from a day on whose record is not confirmed yet, the soonest first. */
+/** Lists an organisation's unconfirmed gatherings from a day onwards, soonest first. */
 export const stillToMeet = (ctx: Context, county: string, organisationId: string, day: string): Promise<ToMeet[]> =>
   ctx.query(sql<ToMeet>`
     select g.id, g.title, (g.planned_start at time zone 'Asia/Shanghai')::date as day, g.actual_start is not null as begun, ${kinds},

@@ -1,14 +1,14 @@
-/** How often what stands in calendars was changed, and when last: a program that has an older one replaces it (RFC 5545, 3.8.7). */
+/** Revision number and time of a gathering for calendar feeds. Calendar apps use them to replace older entries (RFC 5545, 3.8.7). */
 import { type Context, sql } from '#platform'
 
 export interface Revision {
   id: string
-  /** 0 as it was first planned; rises with each new time, place or title, and when it is called off. */
+  /** Starts at 0. Increases with each change of time, place or title, and on cancellation. */
   number: number
   at: string
 }
 
-/** SQL: beside each change of time, place, title or whether it takes place. */
+/** SQL assignments to include in every update of time, place, title or cancellation. */
 export const revised = sql`revision = meetings.gathering.revision + 1, revised_at = platform.now()`
 
 export async function revisionsOf(ctx: Context, gatherings: readonly { county: string; id: string }[]): Promise<Map<string, Revision>> {

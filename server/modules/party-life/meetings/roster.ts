@@ -1,4 +1,4 @@
-/** The roster of a gathering: made when members are told, fixed on the day, kept with what each already said. */
+/** Builds a gathering's roster when the notice is sent, and again when it starts. Existing replies and marks are preserved. */
 import { isCommittee } from '#contract/roles'
 import { rosterOf } from '#modules/directory/members'
 import { seatsOf } from '#modules/directory/organisations'
@@ -10,8 +10,8 @@ import type { Stored } from './read.ts'
 import { idWithoutRecord } from './guests.ts'
 
 /**
- * Who was expected on a day: those with a seat at a committee meeting and whatever a committee holds, the group at a group meeting, otherwise the whole branch. `plan` keeps these
- * apart.
+ * Lists the members expected on a day: seat holders for a committee meeting or any gathering of a higher committee, the group for a group
+ * meeting, otherwise the whole branch. Planning does not allow these kinds to be mixed.
  */
 async function expectedOn(ctx: Context, organisation: Node, { segments, groupId }: Pick<Stored, 'segments' | 'groupId'>, day: string) {
   const kinds = new Set(segments.map((segment) => segment.kind))
@@ -22,19 +22,19 @@ async function expectedOn(ctx: Context, organisation: Node, { segments, groupId 
   return all.filter((member) => seats.some((seat) => seat.memberId === member.memberId))
 }
 
-/** SQL: has nobody said anything of them yet? Whoever was away may be back. */
+/** SQL condition: the row has no reply or mark yet. Includes members excused as floating, who may have returned. */
 const isUnsaid = sql<boolean>`(known.coming_at is null and (known.state = 'EXPECTED' or (known.state = 'EXCUSED_LONG_TERM' and known.leave_reason = 'FLOATING')))`
 
 /**
- * Brings the roster up to the members of that day: newcomers are added, those who had left go, what somebody already said stays.
- * Who is exempted for the year is not asked (MEET-EXEMPT), and still counts among those expected.
- * @param on the day it was held, or today for one that lies ahead
+ * Updates the roster to the members of a day: adds new members, removes those who left, and preserves replies and marks. Members exempted
+ * for the year (MEET-EXEMPT) are excused but still count as expected.
+ * @param on the day the gathering was held, or today for a future one
  */
 export async function snapshotRoster(ctx: Context, organisation: Node, gathering: Stored, on = dayOf(ctx.now)): Promise<void> {
   const members = await expectedOn(ctx, organisation, gathering, on)
   const ids = members.map((member) => member.memberId)
   const exempt = new Map(await exemptIn(ctx, organisation, dayOf(new Date(gathering.plannedStart))))
-  // One membership, the life of several organisations (FLOW-LIFE): whoever takes part elsewhere is not asked here.
+  // Floating members who take part at a host are excused at home (FLOW-LIFE).
   for (const id of await floatingPeople(ctx).awayFrom(ctx, organisation, on)) if (!exempt.has(id)) exempt.set(id, 'FLOATING')
   const flowIn = isOfCommittee(gathering.segments)
     ? []
@@ -49,7 +49,7 @@ export async function snapshotRoster(ctx: Context, organisation: Node, gathering
       and not (member_id = any(${ids}::uuid[])) and not (member_id = any(${guestIds}::uuid[]))
       and (capacity in ('MEMBER', 'PROBATIONARY', 'OBSERVER', 'LEADER') or (capacity = 'FLOW_IN' and state = 'EXPECTED'))
       and not (member_id = any(${flowInIds}::uuid[])) and state not in ('PRESENT_ONSITE', 'PRESENT_ONLINE')`)
-  // Who was there without belonging yet stays on the roll, and does not count.
+  // A person who attended but was not a member on that day stays on the roster without being counted.
   await ctx.query(sql`
     update meetings.attendance set has_vote = false, expected = false where county = ${gathering.county} and gathering_id = ${gathering.id}
       and capacity in ('MEMBER', 'PROBATIONARY') and not (member_id = any(${ids}::uuid[]))`)

@@ -38,13 +38,13 @@ import { assertMay, mayDo } from './states.ts'
 import { openVideo, videoOf } from './video.ts'
 import { get, read } from './meetingDetail.ts'
 
-/** What is reached through a group has the group's address: its leader cannot go by the branch's. */
+/** Returns the row with the group's id if it was requested through a group, because a group leader cannot use the branch's URLs. */
 const through = <Row extends { organisationId: string }>(node: Node, row: Row): Row =>
   node.kind === 'GROUP' ? { ...row, organisationId: node.id } : row
 
 type Step<O> = (ctx: Context, branch: MeetingScope, id: string, body: BodyOf<O>, call: Call<O>) => Promise<void>
 
-/** Does a step of a gathering and answers with the gathering as it then stands. */
+/** Builds a handler that runs a step and responds with the updated gathering. */
 const step = <O extends Operation>(operation: O, work: Step<O>, guards: Parameters<typeof handleGuarded<O>>[1] = {}): RouteHandler =>
   handleGuarded(operation, guards, async (ctx, call) => {
     const { gatheringId: id = '' } = call.params as Record<string, string>
@@ -53,7 +53,10 @@ const step = <O extends Operation>(operation: O, work: Step<O>, guards: Paramete
     return through(call.node, await get(ctx, branch, id)) as ReturnsOf<O>
   })
 
-/** A paper or a voice note that belongs to the gathering, for those who may read its record. @throws DomainError NOT_FOUND */
+/**
+ * Checks that the file is an attachment or voice note of a gathering that the caller can read.
+ * @throws DomainError NOT_FOUND
+ */
 async function requireHeld(ctx: Context, branch: MeetingScope, gatheringId: string, fileId: string): Promise<void> {
   await mustBeOpen(ctx, branch, gatheringId)
   if ((await stored(ctx, branch, gatheringId)).fileIds.includes(fileId)) return
@@ -61,13 +64,13 @@ async function requireHeld(ctx: Context, branch: MeetingScope, gatheringId: stri
   if (!spoken.some(({ file }) => file?.fileId === fileId)) throw new DomainError('NOT_FOUND')
 }
 
-/** Where the caller takes part, at home and as a guest, whatever post they act in; the post's own county without either. */
+/** Returns the counties of the caller's member and guest posts, or the current post's county if there are none. */
 const ownCounties = (ctx: Context, { county }: Node): string[] => {
   const counties = ctx.account.posts.filter(({ role }) => role === 'MEMBER' || role === 'GUEST').map(({ node }) => node.county)
   return counties.length === 0 ? [county] : [...new Set(counties)]
 }
 
-/** Who looks at a record after whoever wrote it. */
+/** Guards for confirming or returning a record: seat holders are allowed, and contributors are excluded. */
 const byAnother = {
   named: async (ctx: Context, { node }: { node: Node }) => isSeated(ctx, (await reachOf(ctx, node)).id),
   hands: async (ctx: Context, { node, params }: { node: Node; params: { gatheringId: string } }) =>
@@ -88,7 +91,7 @@ export function routes(services: Services): RouteHandler[] {
       contract.getGathering,
       services,
       async (ctx, { node, params }) => through(node, await read(ctx, await reachOf(ctx, node), params.gatheringId)),
-      // Who was there and who was ill: read from above it is on record; the branch itself works with it.
+      // Attendance and leave reasons are personal data. Reads by a superior are audited; the branch's own reads are not.
       ({ roster }, ctx, { node }) => (ctx.post.node.id === node.id ? undefined : roster.length),
     ),
     handle(contract.getGatheringFile, async (ctx, { node, params: { gatheringId, fileId }, answer }) => {
@@ -99,7 +102,7 @@ export function routes(services: Services): RouteHandler[] {
     step(contract.putGathering, plan),
     handle(contract.listLeaders, async (ctx, { node }) => ({ items: await leadersAbove(ctx, await reachOf(ctx, node)) })),
     step(contract.notifyGathering, async (ctx, branch, id, _body, { node }) => {
-      // An account may have been opened since the seat was entered.
+      // A seat holder may have got an account after the seat was entered.
       await seatGuests(ctx, services, node)
       await sendNotice(ctx, branch, id)
     }),

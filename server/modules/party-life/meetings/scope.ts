@@ -1,11 +1,11 @@
-/** Which gatherings somebody reaches: all of a branch, or those of one of its groups. */
+/** The gatherings that a request can access: all of a branch, or only those of one of its groups. */
 import { findNode } from '#modules/directory/organisations'
 import { type Context, DomainError, type Node } from '#platform'
 
-/** A branch; with `groupId` only what concerns that group is reached, as its leader does. */
+/** A branch. If `groupId` is set, access is limited to that group, as for its leader. */
 export type MeetingScope = Node & { groupId?: string }
 
-/** The branch at this node. Standing at a group one reaches the branch above it, and there the group's meetings only. */
+/** Returns the scope for a node. For a group, this is the parent branch limited to the group's meetings. */
 export async function reachOf(ctx: Context, node: Node): Promise<MeetingScope> {
   if (node.kind !== 'GROUP' || node.parentId === null) return node
   const branch = await findNode(ctx, node.parentId)

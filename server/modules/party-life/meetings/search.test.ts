@@ -1,4 +1,4 @@
-/** Given a branch with tens of thousands of gatherings, and its county: what is looked for is found newest first, wherever in time it lies. */
+/** Tests that a search over tens of thousands of gatherings returns the newest matches first, however old they are. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { listGatherings } from '#contract/party-life/meetings'
 import type { QueryIn } from '#contract/operation'
@@ -6,10 +6,10 @@ import { type TestApp, createTestApp, type Person } from '#test-app'
 import { sql } from '#platform'
 
 let testApp: TestApp
-/** Two who ask the same: of a branch, and of a county above it, where a kind is looked for another way. */
+/** A branch user and a county user run each query, because a wide scope uses a different strategy to filter by kind. */
 let people: [person: Person, at: string][]
 
-/** Each title with its kind, how many of it, and the days within which they lie, evenly. */
+/** Gatherings to insert. Each group is spread evenly over its date range. */
 const laid: [title: string, kind: string, count: number, from: string, until: string][] = [
   ['主题党日：植树', 'THEME_DAY', 6000, '2026-01-01', '2026-09-30'],
   ['专题学习：去年的精神', 'PARTY_LECTURE', 21_000, '2025-03-05', '2025-03-28'],
@@ -32,7 +32,7 @@ beforeAll(async () => {
         insert into meetings.segment (county, id, gathering_id, kind, place, planned_start)
         select county, gen_random_uuid(), id, ${kind}, 1, planned_start from meetings.gathering where title = ${title}`)
     }
-    // A neighbour's are in no answer, though they are newer and of the kind that is looked for along time.
+    // Another county's gatherings must never be returned, although they are newer and of a kind that is searched for.
     const other = testApp.node('丙村党支部')
     await ctx.query(sql`
       with g as (
@@ -51,7 +51,7 @@ beforeAll(async () => {
 })
 afterAll(() => testApp.close())
 
-/** Ids of all that hold, as a plain question without an index would give them. */
+/** Returns the ids that match a SQL condition, using a simple reference query. */
 const everyOne = (holds: string) =>
   testApp.inside(async (ctx) => {
     const rows = await ctx.query(sql<{ id: string }>`
@@ -75,40 +75,39 @@ async function pages([person, at]: (typeof people)[number], query: QueryIn<typeo
 }
 
 test.each([
-  ['what many were a year ago, and a few since', { q: '去年的精神' }, `title like '%去年的精神%'`],
+  ['a title that was common a year ago and is rare since', { q: '去年的精神' }, `title like '%去年的精神%'`],
   [
-    'the same within days',
+    'an old title within a date range',
     { q: '去年的精神', from: '2025-03-10', until: '2025-05-31' },
     `title like '%去年的精神%' and planned_start >= '2025-03-10' and planned_start < '2025-06-01'`,
   ],
   [
-    'the same within a month',
+    'the same filter within one month',
     { q: '去年的精神', from: '2025-03-01', until: '2025-03-31' },
     `title like '%去年的精神%' and planned_start < '2025-04-01'`,
   ],
-  ['what many are, newest and older', { q: '专题学习' }, `title like '%专题学习%'`],
-  ['what few were, long ago', { q: '前年' }, `title like '%前年%'`],
-  ['what many of the newest are', { q: '植树' }, `title like '%植树%'`],
-  ['every one', {}, 'true'],
-  ['what none is', { q: '查无此会' }, 'false'],
-  ['a state that none of them is in', { q: '精神', state: 'ARCHIVED' as const }, 'false'],
-  ['a kind that the newest are', { kind: 'THEME_DAY' as const }, of('THEME_DAY')],
-  ['a kind that the newest are not', { kind: 'PARTY_LECTURE' as const }, of('PARTY_LECTURE')],
+  ['a title that is common over several years', { q: '专题学习' }, `title like '%专题学习%'`],
+  ['a rare old title', { q: '前年' }, `title like '%前年%'`],
+  ['a common recent title', { q: '植树' }, `title like '%植树%'`],
+  ['no filter', {}, 'true'],
+  ['a title with no matches', { q: '查无此会' }, 'false'],
+  ['a state with no matches', { q: '精神', state: 'ARCHIVED' as const }, 'false'],
+  ['a recent kind', { kind: 'THEME_DAY' as const }, of('THEME_DAY')],
+  ['a kind that only older gatherings have', { kind: 'PARTY_LECTURE' as const }, of('PARTY_LECTURE')],
   [
-    'the same within a month',
+    'the same filter within one month',
     { kind: 'PARTY_LECTURE' as const, from: '2025-03-01', until: '2025-03-31' },
     `${of('PARTY_LECTURE')} and planned_start < '2025-04-01'`,
   ],
-  ['the same with words', { kind: 'PARTY_LECTURE' as const, q: '补课' }, `title like '%补课%'`],
-  ['a kind that the neighbours have more and newer of', { kind: 'ORG_LIFE_MEETING' as const }, of('ORG_LIFE_MEETING')],
-  ['a kind that none is', { kind: 'DEMOCRATIC_REVIEW' as const }, 'false'],
-])('%s', async (_what, query, holds) => {
+  ['a kind and a title', { kind: 'PARTY_LECTURE' as const, q: '补课' }, `title like '%补课%'`],
+  ['a kind that is more common and recent in another county', { kind: 'ORG_LIFE_MEETING' as const }, of('ORG_LIFE_MEETING')],
+  ['a kind with no matches', { kind: 'DEMOCRATIC_REVIEW' as const }, 'false'],
+])('finds the newest matches for %s', async (_what, query, holds) => {
   const expected = await everyOne(holds)
   for (const one of people) expect(await pages(one, { ...query, limit: 60 }, 3)).toEqual(expected.slice(0, 180))
 })
 
-// Was: the newest two hundred of a week were asked for and sorted, so a county did not see what comes first; "3 held" opened what was only planned.
-test('what comes first is found first, and what has begun is told from what is only planned', async () => {
+test('order "soonest" returns the earliest gathering, and state BEGUN excludes planned ones', async () => {
   const first = (await everyOne(`planned_start >= '2026-02-01'`)).at(-1)
   const begun = (await everyOne('true'))[7]
   await testApp.inside((ctx) => ctx.query(sql`update meetings.gathering set state = 'IN_PROGRESS' where id = ${begun}`))

@@ -1,6 +1,8 @@
 /**
- * Gatherings inside a scope, newest first, by state, kind and words of their title; fast at five million of them. What many of the newest are is
- * read along time, a kind in a wide scope along its own. What few are is gathered by its own index. What many were, but only long ago, is looked for month by month.
+ * Searches a scope's gatherings by state, kind and title, newest first. To stay fast at five million rows, it picks a strategy:
+ * - Many recent matches: scan in time order. For a kind in a wide scope, scan that kind's segments.
+ * - Few matches: fetch them all through the filter's index, then sort.
+ * - Many matches, but only old ones: search backwards month by month.
  */
 import type { listGatherings } from '#contract/party-life/meetings'
 import type { QueryOf } from '#contract/operation'
@@ -14,23 +16,23 @@ type Found = ListRow & { there: number; key: string }
 const statesOf = (asked: NonNullable<Query['state']>): readonly string[] =>
   asked === 'BEGUN' ? begun : asked === 'ON_RECORD' ? settled : [asked]
 
-/** SQL: is segment `s` of this kind, and valid where only what is on record is asked for? */
+/** SQL condition: segment `s` has the requested kind. For state ON_RECORD it must also be valid. */
 const isOfKind = ({ kind, state }: Query) => sql<boolean>`s.kind = ${kind} ${state === 'ON_RECORD' ? sql`and s.valid` : sql``}`
 
-/** SQL: was it held in this month, or on this day? */
+/** SQL condition: the gathering was held in this month or on this day. */
 const heldIn = (period: string) =>
   period.length === 10
     ? sql<boolean>`g.held_on = ${period}`
     : sql<boolean>`g.held_on between ${`${period}-01`} and ${addDays(addMonths(`${period}-01`, 1), -1)}`
 
-/** So many are read along time before an index is asked, and so many that are wanted are gathered and sorted. */
+/** Rows to scan in time order before using a filter index. Also the largest number of matches worth fetching and sorting. */
 const few = 5000
 
 const newest = sql`order by g.planned_start desc, g.id desc`
 
 /** Gatherings of this node and below, newest first, paged by (start, id). */
 export async function list(ctx: Context, node: Node, query: Query) {
-  // What a group holds lies at the group, and is its branch's. Whoever has a seat in a committee sees its own.
+  // A group's gatherings have the group's path but the branch's organisation id. Seat holders see only their committee's own gatherings.
   const own = (query.reach === 'own' || isFellow(ctx)) && node.kind !== 'GROUP'
   const below = new Scope(node.path).covers(sql`g.path`)
   const here = own ? sql<boolean>`${below} and g.county = ${node.county} and g.organisation_id = ${node.id}` : below
@@ -58,7 +60,10 @@ export async function list(ctx: Context, node: Node, query: Query) {
   return { items: await named(ctx, items), next }
 }
 
-/** Gatherings of exactly this organisation, newest first: for its own papers, whatever lies below it. @param branch with the path of a group, only its own */
+/**
+ * Lists this organisation's own gatherings for its documents, newest first, without those of descendants. Given a group's path, lists only
+ * that group's.
+ */
 export async function listOwn(ctx: Context, { county, id, path }: Node, query: Pick<Query, 'from' | 'until' | 'cursor' | 'limit'>) {
   const own = sql<boolean>`g.county = ${county} and g.organisation_id = ${id}`
   const after = afterCursor(query.cursor, { at: sql`g.planned_start`, id: sql`g.id` })
@@ -78,10 +83,13 @@ const ask = (ctx: Context, from: RawBuilder<unknown>, most: number, order = newe
   ctx.query(sql<Found>`
     select ${rowColumns}, ${there} as there, ${keyOfMoment(sql`g.planned_start`)} as key from ${from} ${order} limit ${most}`)
 
-/** Prefectures and the province: among the newest of one kind in the province are enough of theirs. */
+/** True for prefectures and the province. They own enough of the province's newest segments of a kind to fill a page. */
 const isWide = ({ path }: Node) => path.split('/').length <= 3
 
-/** Of one kind, read along its own time and no further than the page is full; undefined where there may be more than were looked at. */
+/**
+ * Scans the newest segments of the requested kind until the page is full. Returns undefined if this strategy does not apply or may have
+ * missed matches.
+ */
 async function alongKind(ctx: Context, node: Node, query: Query, conditions: Conditions, most: number): Promise<Found[] | undefined> {
   if (query.kind === undefined || !isWide(node)) return undefined
   const [at, id] = [sql`s.planned_start`, sql`s.gathering_id`]
@@ -100,33 +108,35 @@ async function alongKind(ctx: Context, node: Node, query: Query, conditions: Con
   return count < few ? rows : undefined
 }
 
-/** Those that are wanted among the newest. */
+/** Returns the matches among the newest gatherings in scope. */
 const walk = (ctx: Context, inside: Conditions, wanted: Conditions, most: number) =>
   ask(ctx, sql`(select * from ${all(inside)} ${newest} limit ${few}) g where ${sql.join(wanted, sql` and `)}`, most)
 
-/** All that are wanted: `offset 0` has them gathered by their own index, instead of walking back along time until there are enough. */
+/** Fetches all matches and sorts them. `offset 0` makes the planner use the filter's index instead of scanning in time order. */
 const gather = (ctx: Context, inside: Conditions, wanted: Conditions, most: number) =>
   ask(ctx, sql`(select * from ${all([...inside, ...wanted])} offset 0) g`, most)
 
-/** Within a month nothing is gained by looking month by month. */
+/** True for a range of at most one month, where searching month by month does not help. */
 const isShort = ({ from, until }: Query) => from !== undefined && until !== undefined && until <= addMonths(from, 1)
 
 async function search(ctx: Context, query: Query, inside: Conditions, wanted: Conditions, most: number): Promise<Found[]> {
   const amongNewest = await walk(ctx, inside, wanted, most)
   if (amongNewest.length >= most) return amongNewest
-  // Where in the table each one lies, not only near what: otherwise millions of titles are taken apart again.
+  // Keep the index bitmap exact. A lossy bitmap would make PostgreSQL recheck millions of titles.
   await ctx.query(sql`set local work_mem = '32MB'`)
   if (isShort(query)) return gather(ctx, inside, wanted, most)
-  // Materialized, so that it is planned as if all were asked for, which is by their own index; counting stops all the same.
+  // MATERIALIZED makes the planner use the filter's index, as if all rows were needed. The count still stops at the limit.
   const { count } = await ctx.get(sql<{ count: number }>`
     with matched as materialized (select from ${all([...inside, ...wanted])})
     select count(*)::int as count from (select from matched limit ${few}) m`)
-  // Nothing beside them.
+  // The first scan already found all matches.
   if (count === amongNewest.length) return amongNewest
   return count < few ? gather(ctx, inside, wanted, most) : byMonth(ctx, inside, wanted, most)
 }
 
-/** Back to the first month whose newest fill the page. In later ones few are wanted, as their newest show, so those are gathered together. */
+/**
+ * Goes back to the latest month whose newest rows fill the page. The months after it have few matches, so they are fetched in one query.
+ */
 async function byMonth(ctx: Context, inside: Conditions, wanted: Conditions, most: number): Promise<Found[]> {
   const { first, last } = await ctx.get(sql<{ first: string; last: string }>`
     select (min(planned_start) at time zone 'Asia/Shanghai')::date as first, (max(planned_start) at time zone 'Asia/Shanghai')::date as last

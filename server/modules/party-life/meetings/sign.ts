@@ -1,4 +1,4 @@
-/** Signing the record: a person's own act, with its time. */
+/** Timestamped signatures on a record. The chair (`HOST`) and the recorder each sign for themselves. */
 import { type Context, DomainError, type Node, sql, validationError } from '#platform'
 import { type Stored, stored } from './read.ts'
 import { assertMay } from './states.ts'
@@ -7,11 +7,14 @@ type Capacity = 'HOST' | 'RECORDER'
 
 type Written = Pick<Stored, 'minutes' | 'agenda'>
 
-/** Does the record say anything yet? */
+/** Returns whether the record has minutes or at least one agenda note. */
 export const saysSomething = ({ minutes, agenda }: Written): boolean =>
   minutes.trim() !== '' || agenda.some(({ note }) => note.trim() !== '')
 
-/** Nobody vouches for an empty page. @throws DomainError RECORD_INCOMPLETE */
+/**
+ * Checks that the record is not empty before it is signed or confirmed.
+ * @throws DomainError RECORD_INCOMPLETE
+ */
 export function mustSaySomething(written: Written): void {
   if (saysSomething(written)) return
   throw validationError(
@@ -22,13 +25,13 @@ export function mustSaySomething(written: Written): void {
   )
 }
 
-/** The caller signs in this capacity; twice is once. */
+/** Adds the caller's signature in this capacity. Idempotent. */
 export const putSignature = (ctx: Context, { county, id }: Pick<Stored, 'county' | 'id'>, as: Capacity): Promise<unknown> =>
   ctx.query(sql`
     insert into meetings.signature (county, gathering_id, capacity, account_id, by_name)
     values (${county}, ${id}, ${as}, ${ctx.account.id}, ${ctx.account.name}) on conflict do nothing`)
 
-/** What was signed is written anew: it has to be signed again. */
+/** Deletes the signatures of a record that has changed and must be signed again. */
 export const dropSignatures = (ctx: Context, { county, id }: Pick<Stored, 'county' | 'id'>): Promise<unknown> =>
   ctx.query(sql`delete from meetings.signature where county = ${county} and gathering_id = ${id}`)
 
@@ -42,7 +45,10 @@ export const signaturesOf = (ctx: Context, county: string, gatheringId: string):
   ctx.query(sql<Signed>`
     select capacity as as, by_name as name, at from meetings.signature where county = ${county} and gathering_id = ${gatheringId} order by at`)
 
-/** The host signs the record as it stands. @throws DomainError NOT_YOURS, WRONG_STATE, STALE_VERSION, RECORD_INCOMPLETE */
+/**
+ * Signs the current version of the record as its chair.
+ * @throws DomainError NOT_YOURS, WRONG_STATE, STALE_VERSION, RECORD_INCOMPLETE
+ */
 export async function sign(ctx: Context, organisation: Node, id: string, version: number): Promise<void> {
   const gathering = await stored(ctx, organisation, id, true)
   if (gathering.hostId === null || gathering.hostId !== ctx.account.subjectId) {

@@ -1,8 +1,4 @@
-/**
- * A start pressed by mistake is taken back, and nothing that somebody entered is lost with it.
- *
- * Seen to fail as the platform was: a gathering once started stayed started, with the roster of the wrong day.
- */
+/** Tests that a gathering started by mistake can be reset without losing entered data. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { askLeave, putAttendance } from '#contract/party-life/attendance'
@@ -31,7 +27,7 @@ async function planned() {
 }
 const start = (params: Awaited<ReturnType<typeof planned>>) => secretary.call(startGathering, { params, body: { at: inDays(0) } })
 
-test('started days ahead by mistake, it goes back to its plan with the answers of its members, and starts again on the day', async () => {
+test("undoing a start keeps the members' replies, and the gathering can be started again", async () => {
   const params = await planned()
   await secretary.call(notifyGathering, { params })
   await member.call(askLeave, { params: { ...params, memberId: member.memberId }, body: { reason: 'ILLNESS' } })
@@ -42,7 +38,7 @@ test('started days ahead by mistake, it goes back to its plan with the answers o
   expect([state, roster.find(({ memberId }) => memberId === member.memberId)?.state]).toEqual(['IN_PROGRESS', 'LEAVE'])
 })
 
-test('where nobody had been told, nobody finds it among their gatherings afterwards', async () => {
+test("undoing the start of an unannounced gathering removes it from members' lists", async () => {
   const params = await planned()
   await start(params)
   expect(await secretary.call(takeBackStart, { params })).toMatchObject({ state: 'PLANNED', roster: [] })
@@ -50,7 +46,7 @@ test('where nobody had been told, nobody finds it among their gatherings afterwa
   expect(items.some(({ id }) => id === params.gatheringId)).toBe(false)
 })
 
-test('somebody marked as there stands in the way, by name, until the recorder has set them back', async () => {
+test('a start cannot be undone while a member is marked present, and the error names the member', async () => {
   const params = await planned()
   const { roster } = await start(params)
   const mark = (state: 'PRESENT_ONSITE' | 'EXPECTED') =>

@@ -1,4 +1,4 @@
-/** What may be done with a gathering where it stands. Its life is in `contract/steps.ts`. */
+/** Checks which steps a gathering's state allows. The state machine is in `contract/steps.ts`. */
 import { gatheringStates } from '#contract/party-life/meetings'
 import { gatheringMay, type GatheringStep, gatheringSteps } from '#contract/steps'
 import { type Context, assertState } from '#platform'
@@ -8,12 +8,15 @@ export type State = GatheringState
 
 const life = { record: { zh: '这次活动', en: 'this gathering' }, states: withinEach(gatheringStates.words) }
 
-/** @throws DomainError WRONG_STATE saying in which states it is possible */
+/** @throws DomainError WRONG_STATE with the states in which the step is allowed */
 export const assertMay = (step: GatheringStep, state: State): void => assertState(life, gatheringSteps[step], state)
 
 type Shown = Parameters<typeof gatheringMay>[0] & { organisationId: string }
 
-/** What the caller may do with it now. @param confirms is it their turn to confirm the record? */
+/**
+ * Lists the steps that the caller may take now.
+ * @param canConfirm whether the caller is a confirmer of the record
+ */
 export function mayDo({ caller: { account, post } }: Context, gathering: Shown, confirms: boolean): GatheringStep[] {
   if (post === null) return []
   const asker = { role: post.role, isAtHome: post.node.id === gathering.organisationId, memberId: account?.subjectId ?? null }

@@ -1,4 +1,4 @@
-/** What every step of a gathering does alike. */
+/** Errors and the update function shared by the steps of a gathering. */
 import { domainError, type Context, DomainError, update } from '#platform'
 import type { Stored } from './read.ts'
 
@@ -14,6 +14,6 @@ export const notOnRoster = () =>
     'You are not on the roster of this gathering; ask the recorder.',
   )
 
-/** Writes other values into a gathering. */
+/** Updates columns of a gathering. */
 export const set = (ctx: Context, { county, id }: Pick<Stored, 'county' | 'id'>, row: Parameters<typeof update>[2]): Promise<unknown> =>
   ctx.query(update('meetings.gathering', { county, id }, row))

@@ -17,7 +17,7 @@ export const tables: TableDefinition[] = [
     placement: 'distributed',
     by: 'county',
     values: { state: gatheringStates, mode: gatheringModes },
-    open: 'the life of an organisation, scoped by path; a sign-in must see where one is expected',
+    open: 'organisation data, scoped by path in queries; check-in must see every gathering that expects the caller',
   },
   { table: 'meetings.segment', placement: 'distributed', by: 'county', values: { kind: segmentKinds }, open: 'no persons' },
   {

@@ -1,4 +1,7 @@
-/** A gathering that is not on site alone has a video room: for those on its roster, hosted by who keeps its record. Who was in it is proposed, never marked. */
+/**
+ * Video rooms for online and hybrid gatherings. People on the roster can join; the chair and the officers who manage the record are hosts.
+ * Time in the room only suggests attendance and never marks it.
+ */
 import type { getVideo } from '#contract/party-life/hybrid'
 import type { ReturnsOf } from '#contract/operation'
 import { holds, ofMembership, reaches } from '#contract/roles'
@@ -14,7 +17,10 @@ type Which = Pick<Room, 'county' | 'subjectId'>
 
 const roomIdOf = ({ county, subjectId }: Which) => idOf(hashOf(['gathering', county, subjectId]))
 
-/** SQL: can gathering `g` be joined now? From half an hour before its time, and for twelve hours from its start unless its record is written. */
+/**
+ * SQL condition: gathering `g` can be joined now. That is from 30 minutes before its start until 12 hours after, or until its record is
+ * written.
+ */
 const isOn = ({ now }: Context) => sql<boolean>`(g.mode <> 'ONSITE' and g.state in ('NOTIFIED', 'POSTPONED', 'IN_PROGRESS')
   and ${now}::timestamptz - coalesce(g.actual_start, g.planned_start) between interval '-30 minutes' and interval '12 hours')`
 
@@ -27,7 +33,7 @@ interface Mine {
   onRoster: boolean
 }
 
-/** What the signed-in person is to a gathering, in whichever of their posts. */
+/** Returns the caller's role in a gathering's video room, considering all their posts. */
 async function standingAt(ctx: Context, { county, subjectId }: Which) {
   const { subjectId: me, posts } = ctx.account
   const mine = await ctx.get(sql<Mine>`
@@ -40,7 +46,7 @@ async function standingAt(ctx: Context, { county, subjectId }: Which) {
       holds(post.role, 'write:gathering', post.node.id === place?.id) &&
       (post.node.id === mine.groupId || (place !== undefined && reaches(post, place))),
   )
-  // Whose membership has ended since the notice stands on the roster still, and has no post.
+  // A person whose membership ended after the notice may still be on the roster, but has no post.
   const comes = mine.onRoster && posts.length > 0
   const part = keeps || (comes && mine.chairs) ? ('HOST' as const) : comes ? ('MEMBER' as const) : undefined
   return { ...mine, keeps, part }
@@ -77,7 +83,7 @@ export async function videoOf(ctx: Context, branch: MeetingScope, id: string): P
   }
 }
 
-/** Whoever comes first opens it; once a host has ended it, only a host does. */
+/** Opens the room for the first participant. After a host has ended it, only a host can reopen it. */
 export async function openVideo(ctx: Context, branch: MeetingScope, id: string): Promise<{ roomId: string }> {
   const { gathering, roomId, room, part, ...found } = await find(ctx, branch, id)
   if (part === undefined)
@@ -97,7 +103,7 @@ export async function openVideo(ctx: Context, branch: MeetingScope, id: string):
   return { roomId }
 }
 
-/** For those who are expected and are neither in the hall nor on leave. */
+/** Returns a "join by video" task for each gathering at which the caller is expected and is neither on site nor on leave. */
 export async function toJoin(ctx: Context): Promise<Task[]> {
   const { subjectId, posts } = ctx.account
   const own = posts.filter(({ role }) => ofMembership.includes(role))

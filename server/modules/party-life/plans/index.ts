@@ -1,4 +1,7 @@
-/** Plans: fixed days of a branch, market days of its town, theme-day kits from above. What to arrange is computed by `#rules`. */
+/**
+ * Planning inputs: a branch's recurring gatherings, its town's market days, and theme-day kits from superiors. `#rules` calculates the
+ * schedule.
+ */
 import type { Module } from '#platform'
 import { routes } from './routes.ts'
 import { seed } from './demo/seed.ts'

@@ -1,4 +1,4 @@
-/** Theme-day kits: published by a committee for a month, offered to everything below. */
+/** Theme-day kits. A committee publishes a kit for a month, and all organisations below it can use it. */
 import type { z } from 'zod'
 import type { BodyOf, QueryOf, ReturnsOf } from '#contract/operation'
 import type * as contract from '#contract/party-life/plans'
@@ -36,7 +36,7 @@ async function publishersFor(ctx: Context, node: Node): Promise<Pick<Node, 'id' 
   return [node, ...ancestorsOf(node.path, above).toReversed()].filter((each, n, all) => all.findIndex(({ id }) => id === each.id) === n)
 }
 
-/** What is offered to this organisation for these months; the nearest publisher first in each month. */
+/** Lists the kits available to this organisation in a range of months, by month and then nearest publisher first. */
 export async function kitsFor(ctx: Context, node: Node, from: string, until: string): Promise<Kit[]> {
   const publishers = await publishersFor(ctx, node)
   const nearness = new Map(publishers.map(({ id }, n) => [id, n]))
@@ -50,7 +50,7 @@ export async function kitsFor(ctx: Context, node: Node, from: string, until: str
   return named.toSorted((a, b) => (order(a) < order(b) ? -1 : 1))
 }
 
-/** What this organisation itself publishes, the latest month first; withdrawn ones too. */
+/** Lists this organisation's own kits, including withdrawn ones, latest month first. */
 export async function listKits(
   ctx: Context,
   node: Node,
@@ -93,7 +93,10 @@ export async function putKit(ctx: Context, node: Node, id: string, input: BodyOf
   return own(ctx, node, id)
 }
 
-/** Not offered any more; doing it twice is once. @throws DomainError NOT_FOUND, STALE_VERSION */
+/**
+ * Withdraws a kit so that it is no longer offered. Idempotent.
+ * @throws DomainError NOT_FOUND, STALE_VERSION
+ */
 export async function withdrawKit(ctx: Context, node: Node, id: string, version: number): Promise<Kit> {
   const kit = await own(ctx, node, id)
   if (kit.withdrawnAt !== null) return kit
@@ -103,7 +106,10 @@ export async function withdrawKit(ctx: Context, node: Node, id: string, version:
   return own(ctx, node, id)
 }
 
-/** May somebody of this organisation open this file of this kit? @throws DomainError NOT_FOUND */
+/**
+ * Checks that the file belongs to a kit that this organisation can access.
+ * @throws DomainError NOT_FOUND
+ */
 export async function checkKitFile(ctx: Context, node: Node, kitId: string, fileId: string): Promise<void> {
   const publishers = await publishersFor(ctx, node)
   await ctx.get(sql`

@@ -1,4 +1,4 @@
-/** Given a branch, its fixed day, its market and a kit from the town, when the rest of the quarter is arranged and accepted, then its duties are served. */
+/** Tests recurring gatherings, market days and kits, and that an accepted schedule covers the branch's duties for the quarter. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { listDuties } from '#contract/party-life/duties'
@@ -42,11 +42,11 @@ beforeAll(async () => {
 
 afterAll(() => testApp.close())
 
-describe('the fixed day of a branch', () => {
+describe('a recurring gathering', () => {
   const seriesId = randomUUID()
   const put = (body: BodyIn<typeof putSeries>) => ({ params: { ...at(), seriesId }, body })
 
-  test('sent twice is there once; changed only by who saw the latest version', async () => {
+  test('is created idempotently and can be updated only with the latest version', async () => {
     const first = await secretary.call(putSeries, put(fixedDay))
     expect(await secretary.call(putSeries, put(fixedDay))).toEqual(first)
     expect(await secretary.refusal(putSeries, put({ ...fixedDay, minutes: 60 }))).toMatchObject({ code: 'ID_TAKEN' })
@@ -64,7 +64,7 @@ describe('the fixed day of a branch', () => {
     [{ months: [3, 3] }, 'body.months', '不能选两次'],
     [{ on: { by: 'DATE' as const, day: 32 } }, 'body.on.day', ''],
     [{ start: '25:00' }, 'body.start', '19:30'],
-  ])('wrong in one thing, names the field: %j', async (wrong, path, says) => {
+  ])('is rejected with the path of the invalid field: %j', async (wrong, path, says) => {
     const body = { ...fixedDay, ...wrong } as BodyIn<typeof putSeries>
     const { status, fields } = await secretary.refusal(putSeries, { params: { ...at(), seriesId: randomUUID() }, body })
     expect(status).toBe(400)
@@ -72,7 +72,7 @@ describe('the fixed day of a branch', () => {
   })
 })
 
-test('the market days of the town are kept once, and a second hand does not overwrite the first unseen', async () => {
+test('setting market days is idempotent and rejects a stale version', async () => {
   const days = { market: { by: 'LUNAR_TEN' as const, ends: [3, 8] }, marketWish: 'AVOID' as const }
   expect(await secretary.call(putMarketDays, { params: at(), body: { ...days, version: 0 } })).toEqual({ ...days, version: 1 })
   expect(await secretary.call(putMarketDays, { params: at(), body: { ...days, version: 0 } })).toEqual({ ...days, version: 1 })
@@ -86,7 +86,7 @@ describe('a kit from the town', () => {
   const params = () => ({ organisationId: town().id, kitId })
   const kit = { month, title: '守边护林', agenda: [{ id: randomUUID(), title: '诵读公约' }], reading: '走一遍边境。', task: '认领一段路。' }
 
-  test('is offered to every branch below it and to nobody beside, with its files', async () => {
+  test('is available with its files only to branches below the town', async () => {
     const sound = tone(800)
     await admin.call(putFile, { params: { fileId: kitFileId }, query: { name: '领读.wav' }, body: sound })
     const published = await admin.call(putKit, { params: params(), body: { ...kit, fileIds: [kitFileId] } })
@@ -103,13 +103,13 @@ describe('a kit from the town', () => {
     expect(await stranger.refusal(getKitFile, { params: { organisationId: far.id, kitId, kitFileId } })).toMatchObject({ status: 404 })
   })
 
-  test("holds only the publisher's own files", async () => {
+  test("can contain only the publisher's own files", async () => {
     const body = { ...kit, fileIds: [randomUUID()] }
     const { fields } = await admin.refusal(putKit, { params: { ...params(), kitId: randomUUID() }, body })
     expect(fields).toMatchObject([{ path: 'body.fileIds.0' }])
   })
 
-  test('withdrawn is not offered any more, stays in the list of its publisher, and is not changed again', async () => {
+  test("once withdrawn, is not offered and cannot be edited, but stays in the publisher's list", async () => {
     const version = 1
     const withdrawn = await admin.call(withdrawKit, { params: params(), body: { version } })
     expect(await admin.call(withdrawKit, { params: params(), body: { version } })).toEqual(withdrawn)
@@ -122,7 +122,7 @@ describe('a kit from the town', () => {
   })
 })
 
-describe('what is still missing', () => {
+describe('a proposed schedule', () => {
   const gatheringsKnown = async (): Promise<KnownGathering[]> => {
     const { items } = await secretary.call(listGatherings, { params: at(), query: { limit: 200 } })
     return items.map(({ segments, ...row }) => ({ ...row, plannedEnd: null, groupId: null, kinds: segments.map(({ kind }) => kind) }))
@@ -151,7 +151,7 @@ describe('what is still missing', () => {
     })
   }
 
-  test('is arranged, accepted twice, there once, and then nothing is missing', async () => {
+  test('is created once when accepted twice, and leaves no duty unplanned', async () => {
     const proposed = await propose()
     expect(proposed.served).toBeGreaterThan(1)
     expect(proposed.gatherings.length).toBeLessThan(proposed.served)

@@ -6,10 +6,10 @@ import { addMonths, dayOf } from '#rules'
 import { checkKitFile, kitsFor, listKits, putKit, withdrawKit } from './kits.ts'
 import { getMarketDays, listSeries, putMarketDays, putSeries } from './series.ts'
 
-/** Months ahead of the present one whose kits are shown unless told otherwise. */
+/** Default number of future months for which kits are returned. */
 const monthsAhead = 2
 
-/** Everything beside duties and gatherings that a year is planned by. */
+/** Loads the planning inputs other than duties and gatherings. */
 async function basis(
   ctx: Context,
   node: Node,

@@ -1,4 +1,4 @@
-/** Fixed days of a branch and the market days of its town. */
+/** A branch's recurring gatherings (series) and its town's market days. */
 import type { z } from 'zod'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
 import type * as contract from '#contract/party-life/plans'
@@ -11,11 +11,14 @@ type Series = z.output<typeof contract.Series>
 const columns = sql`id, title, kinds, group_id, months, day_rule as "on", start_time as start, minutes, mode, place, from_day as "from",
   until_day as until, version`
 
-/** Those that go on or were ended lately; the oldest first. */
+/** Lists a branch's series, including ended ones, oldest first. */
 export const listSeries = (ctx: Context, { county, id }: Node): Promise<Series[]> =>
   ctx.query(sql<Series>`select ${columns} from plans.series where county = ${county} and organisation_id = ${id} order by from_day, id`)
 
-/** Sets a fixed day, changes or ends it. @throws DomainError INVALID, NOT_FOUND, ID_TAKEN, STALE_VERSION */
+/**
+ * Creates, updates or ends a series.
+ * @throws DomainError INVALID, NOT_FOUND, ID_TAKEN, STALE_VERSION
+ */
 export async function putSeries(ctx: Context, organisation: Node, id: string, input: BodyOf<typeof contract.putSeries>): Promise<Series> {
   const { county } = organisation
   const { version, ...content } = input
@@ -52,7 +55,7 @@ async function check(ctx: Context, organisation: Node, input: BodyOf<typeof cont
 
 export type MarketDays = ReturnsOf<typeof contract.putMarketDays>
 
-/** As they were set; none while nobody did. */
+/** Returns the branch's market days, or an empty setting with version 0 if none were set. */
 export async function getMarketDays(ctx: Context, { county, id }: Node): Promise<MarketDays> {
   const found = await ctx.find(sql<MarketDays>`
     select market, market_wish, version from plans.market_days where county = ${county} and organisation_id = ${id} for share`)

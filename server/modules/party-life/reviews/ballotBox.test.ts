@@ -1,10 +1,9 @@
 /**
- * The box of a secret ballot, and what may happen to it: a token used twice or elsewhere, a phone that was tampered with, a process that is
- * killed, a machine that loses its power, two machines, a count that fails half-way.
+ * Tests the secret ballot box against reused tokens, modified clients, killed processes, power loss, two servers and a failed count.
  *
- * Seen to fail: with the token not looked for in the box; with the review left out of the token; with the box kept by the process and not by
- * the machine; with a lost box begun anew under its old id; with a box on every machine; with a failed count that leaves the box open;
- * with empty ballots among the least five; with the mark of a closed box in memory only; with the list of voters in the database only.
+ * The tests depend on these properties: a token is single-use and bound to its review; a box outlives the process and exists on one
+ * machine; a replacement box has a new id; a failed count closes the box; blank ballots do not count towards the minimum of five; the
+ * closed marker is on disk; and the voter list is stored in the box as well as in the database.
  */
 import { randomUUID } from 'node:crypto'
 import { readdir, rm, utimes } from 'node:fs/promises'
@@ -23,14 +22,14 @@ import { Keeper } from './ballotStore.ts'
 import { replaceLostBoxes, tidy } from './ballotStoreHealth.ts'
 
 const thisYear = dayOf(new Date()).slice(0, 4)
-/** Full members; one on probation is on the roster too. */
+/** Number of full members. The roster also has one probationary member. */
 const people = 9
 let testApp: TestApp
 let secretary: Person
 let members: Person[]
 let newcomer: Person
 let server: Running | undefined
-/** Each test reviews a year of its own. */
+/** Each test uses a different review year. */
 let year = Number(thisYear) + 1
 
 beforeAll(async () => {
@@ -52,7 +51,7 @@ const member = (n: number): Person => members[n] ?? testApp.stranger
 const others = (n: number, grade: (typeof reviews.grades)[number] = 'QUALIFIED') =>
   members.filter((_, other) => other !== n).map(({ memberId }) => ({ memberId, grade }))
 
-/** Opens the ratings of a year nobody has reviewed yet. */
+/** Opens the ratings for the next unused year. */
 async function openRatings(): Promise<Ballot['params']> {
   year -= 1
   const params = { organisationId: testApp.node('甲村党支部').id, year: String(year) }
@@ -61,7 +60,10 @@ async function openRatings(): Promise<Ballot['params']> {
   return params
 }
 
-/** Counts. @returns votes for “合格”, by member, -1 where none are shown; one on probation has none */
+/**
+ * Closes the ratings.
+ * @returns each full member's votes for "合格", or -1 if they are hidden
+ */
 async function count(params: Ballot['params'], by = secretary): Promise<number[]> {
   const { version } = await by.call(reviews.getReview, { params })
   const counted = await by.call(reviews.closeRatings, { params, body: { version } })
@@ -70,7 +72,7 @@ async function count(params: Ballot['params'], by = secretary): Promise<number[]
 }
 const allHave = (votes: number) => Array.from({ length: people }, () => votes)
 
-test('a token is good once, for one review, and for nobody who says who they are', async () => {
+test('a token works once, for one review, and only in an anonymous request', async () => {
   const [first, second] = [await openRatings(), await openRatings()]
   const ballot = await vote(member(0), testApp.stranger, first, others(0))
   const again = await sealedTo(testApp.stranger, { ...ballot, token: ballot.body.token, rows: others(0, 'UNQUALIFIED') })
@@ -87,7 +89,7 @@ test('a token is good once, for one review, and for nobody who says who they are
   expect(await count(first)).toEqual(allHave(5))
 })
 
-test('a phone that was tampered with gives everybody one vote at most and cannot stop the count', async () => {
+test('a modified client can give each member at most one vote and cannot block the count', async () => {
   const params = await openRatings()
   const twice = await fillIn(member(0), testApp.stranger, params, others(0))
   const tampered = (rows: Ballot['rows']) => sealedTo(testApp.stranger, { ...twice, token: twice.body.token, rows })
@@ -98,7 +100,7 @@ test('a phone that was tampered with gives everybody one vote at most and cannot
   expect(await count(params)).toEqual(allHave(5))
 })
 
-test('a single ballot among empty ones is not counted, nor are the votes for a member whom fewer than five rate', async () => {
+test('blank ballots do not count towards the minimum, and votes for a member rated by fewer than five are dropped', async () => {
   const params = await openRatings()
   await vote(member(0), testApp.stranger, params, others(0))
   for (const n of [1, 2, 3, 4]) await vote(member(n), testApp.stranger, params, [])
@@ -109,14 +111,14 @@ test('a single ballot among empty ones is not counted, nor are the votes for a m
   expect((await count(params)).toSorted((a, b) => a - b)).toEqual([-1, ...allHave(5).slice(1)])
 })
 
-test('one on probation votes like everybody', async () => {
+test('a probationary member can vote', async () => {
   const params = await openRatings()
   for (const n of [0, 1, 2, 3]) await vote(member(n), testApp.stranger, params, others(n))
   await vote(newcomer, testApp.stranger, params, others(-1))
   expect(await count(params)).toEqual(allHave(5))
 })
 
-test('what is on paper is held against the number of ballots, never against what is on them', async () => {
+test('paper tallies are checked against the number of phone ballots, not their content', async () => {
   const params = await openRatings()
   for (const n of enough) await vote(member(n), testApp.stranger, params, others(n))
   const votes = (QUALIFIED: number) => ({ EXCELLENT: 0, QUALIFIED, BASICALLY_QUALIFIED: 0, UNQUALIFIED: 0 })
@@ -131,7 +133,7 @@ test('what is on paper is held against the number of ballots, never against what
   expect((await count(params)).toSorted((a, b) => a - b)).toEqual([...allHave(5).slice(1), people + 1])
 })
 
-test('a count that fails half-way leaves a closed box: nobody can tell a ballot by the difference', async () => {
+test('a failed count leaves the box closed, so two counts cannot differ by one ballot', async () => {
   const params = await openRatings()
   for (const n of enough) await vote(member(n), testApp.stranger, params, others(n))
   const late = await fillIn(member(5), testApp.stranger, params, others(5))
@@ -153,7 +155,7 @@ test('a killed process loses no ballot', { timeout: 300_000 }, async () => {
   const asked = testApp.stranger.on(reach(first))
   const handed: Ballot[] = []
   for (const [n, person] of members.entries()) handed.push(await fillIn(person.on(reach(first)), asked, params, others(n)))
-  // Killed while the ballots arrive: some are in, some are cut off, nobody knows which.
+  // Kill the server while ballots arrive, so that an unknown number of them are stored.
   const arriving = handed.map((ballot) => asked.call(putBallot, ballot))
   await Promise.any(arriving)
   first.process.kill('SIGKILL')
@@ -166,7 +168,7 @@ test('a killed process loses no ballot', { timeout: 300_000 }, async () => {
   expect(await count(params, secretary.on(reach(server)))).toEqual(allHave(people))
 })
 
-test('a machine that loses its power loses the box: phones hand in again, and who voted is told once', async () => {
+test('after a power loss the box is replaced, voters are notified once, and phones resubmit', async () => {
   const params = await openRatings()
   const kept: Ballot[] = []
   for (const n of enough) kept.push(await vote(member(n), testApp.stranger, params, others(n)))
@@ -189,7 +191,7 @@ test('a machine that loses its power loses the box: phones hand in again, and wh
   expect(await count(params)).toEqual(allHave(5))
 })
 
-test('a key that cannot be opened yet is no reason to begin a box anew', async () => {
+test('a box is not replaced when its key is temporarily unreadable', async () => {
   const params = await openRatings()
   for (const n of enough) await vote(member(n), testApp.stranger, params, others(n))
   const setKeyNumber = (number: number) =>
@@ -202,7 +204,7 @@ test('a key that cannot be opened yet is no reason to begin a box anew', async (
   expect(await count(params)).toEqual(allHave(5))
 })
 
-test('of two machines one keeps the box; the other asks to come again, and takes over when the first is gone', async () => {
+test('a second machine returns BOX_ELSEWHERE, and takes over when the first is gone', async () => {
   const params = await openRatings()
   const beside = await testApp.openBeside(join(testApp.dataDir, 'beside'))
   const [here, there] = [testApp.stranger, testApp.stranger.on(beside.app)]
@@ -213,14 +215,14 @@ test('of two machines one keeps the box; the other asks to come again, and takes
   expect(await secretary.on(beside.app).call(reviews.getReview, { params })).toMatchObject({ tokens: 5, ballots: null })
   await silence()
   for (const [n, ballot] of kept.entries()) await handInAgain(member(n).on(beside.app), there, ballot)
-  // Older sums must not lie in the first machine when the count is known.
+  // The first machine must delete its old totals before the final count is known.
   await grow()
   expect(await boxFiles(params)).toHaveLength(1)
   expect(await count(params, secretary.on(beside.app))).toEqual(allHave(5))
   await beside.close()
 })
 
-test('the owner of the database cannot have a box counted twice, nor another put in its place', async () => {
+test('the database owner cannot replace a box or have it counted twice', async () => {
   const params = await openRatings()
   for (const n of enough) await vote(member(n), testApp.stranger, params, others(n))
   const { boxId } = await testApp.stranger.call(getBox, { params })
@@ -239,14 +241,14 @@ test('the owner of the database cannot have a box counted twice, nor another put
   await expect(count(params)).rejects.toThrow('NOT_FOUND')
 })
 
-test('a counted box stays closed when the memory of the machine is empty; paper is left', async () => {
+test('a counted box stays closed after memory is lost, and the branch can continue on paper', async () => {
   const params = await openRatings()
   const kept: Ballot[] = []
   for (const n of [...enough, 5]) kept.push(await vote(member(n), testApp.stranger, params, others(n)))
   const ofReview = `organisation_id = '${params.organisationId}' and year = '${params.year}'`
   await onServer(testApp.url, `create table public.kept as select * from reviews.box where ${ofReview}`)
   expect(await count(params)).toEqual(allHave(6))
-  // After a change of the lookup key the folder in memory is not found either.
+  // Changing the lookup key has the same effect: the folder in memory is not found.
   await losePower()
   await onServer(
     testApp.url,
@@ -260,7 +262,7 @@ test('a counted box stays closed when the memory of the machine is empty; paper 
   expect(onPaper).toMatchObject({ state: 'OPINION', ballots: 0 })
 })
 
-test('nobody gets a second token, whatever the owner of the database writes of those who took one', async () => {
+test('changing voter rows in the database does not give a member a second token', async () => {
   const params = await openRatings()
   await vote(member(0), testApp.stranger, params, others(0))
   const ofVoter = `year = '${params.year}' and member_id = '${member(0).memberId}'`
@@ -280,7 +282,7 @@ test('nobody gets a second token, whatever the owner of the database writes of t
   testApp.app.services.forget()
 })
 
-test('the box keeps no order: not of those who took a token, nor of tokens, nor of the first ballot', async () => {
+test('the box stores voters, tokens and votes sorted, so it reveals no arrival order', async () => {
   const params = await openRatings()
   const inReverse = members.map((_, n) => n).toSorted((a, b) => (member(a).memberId < member(b).memberId ? 1 : -1))
   for (const n of inReverse) await vote(member(n), testApp.stranger, params, others(n))
@@ -296,14 +298,14 @@ test('the box keeps no order: not of those who took a token, nor of tokens, nor 
   for (const list of lists) expect(list).toEqual(list.toSorted())
 })
 
-test('more ballots than people who took a token are not counted', async () => {
+test('the count is rejected if there are more ballots than issued tokens', async () => {
   const params = await openRatings()
   for (const n of enough) await vote(member(n), testApp.stranger, params, others(n))
   await onServer(testApp.url, `delete from reviews.voter where year = '${params.year}' and member_id = '${member(0).memberId}'`)
   await expect(count(params)).rejects.toThrow('BALLOTS_FORGED')
 })
 
-/** The fewest that are counted. */
+/** Indexes of five voters, the minimum for a count. */
 const enough = [0, 1, 2, 3, 4]
 
 const boxFiles = async ({ organisationId, year: of }: Ballot['params']) =>
@@ -311,7 +313,7 @@ const boxFiles = async ({ organisationId, year: of }: Ballot['params']) =>
     (name) => name.includes('yigongli-') && name.endsWith(`${organisationId}-${of}`),
   )
 
-/** Two minutes pass for what is in memory, and the first machine looks after it. */
+/** Makes the in-memory files two minutes older, then runs the first machine's cleanup. */
 async function grow(): Promise<void> {
   const before = new Date(Date.now() - 120_000)
   for (const name of await readdir(testApp.dataDir, { recursive: true }))
@@ -319,13 +321,13 @@ async function grow(): Promise<void> {
   await testApp.inside((ctx) => tidy(ctx, new Keeper(testApp.app.services)))
 }
 
-/** What is in the machine's memory is gone. */
+/** Simulates a power loss by deleting the in-memory files. */
 async function losePower(): Promise<void> {
   for (const name of await readdir(testApp.dataDir))
     if (name.startsWith('yigongli-')) await rm(join(testApp.dataDir, name), { recursive: true })
 }
 
-/** Ten minutes in which no keeper of a box was heard of. */
+/** Simulates ten minutes without a heartbeat from any ballot store. */
 async function silence(): Promise<void> {
   for (let n = 0; n < 2; n += 1) {
     await testApp.inside((ctx) =>

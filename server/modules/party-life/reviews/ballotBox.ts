@@ -1,6 +1,6 @@
 /**
- * The box of a secret ballot. Whoever comes with a good token puts a ballot in, and only sums are kept, in the memory of one machine, its
- * keeper. No table, log or backup ever holds a ballot or the order of ballots, so that nobody can ever say whose one was.
+ * The secret ballot box. A valid token lets an anonymous caller cast one ballot. Only totals are stored, in the memory of one machine
+ * (`keeper_id`). No table, log or backup holds a ballot or the order of ballots, so a ballot cannot be traced to its voter.
  */
 import { compactDecrypt, importJWK } from 'jose'
 import type { z } from 'zod'
@@ -18,22 +18,22 @@ interface Known {
   keeperId: string | null
 }
 
-/** Kept apart from other locks of the platform. */
+/** Hash seed that separates these advisory locks from the platform's others. */
 const lockOfBoxes = 7_306_018
 
-/** A box that is here, as this machine found it. */
+/** A box loaded from this machine's memory. */
 export interface Reached {
   keySealed: Buffer
   content: Content
 }
 
-/** What tokens for this box are made from. */
+/** Returns the secret seed from which this box's tokens are derived. */
 export const seedOf = ({ content }: Reached): Buffer => Buffer.from(content.seed, 'base64')
 
 const lookFor = (ctx: Context, review: Of): Promise<Known | undefined> =>
   ctx.find(sql<Known>`select id, key_sealed, keeper_id from reviews.box where ${ofReview(review)}`)
 
-/** Sets up the box of a review; the first machine that somebody comes to keeps it. */
+/** Creates the database row for a box. The first machine to access the box will store it. */
 export async function setUpBox(ctx: Context, keeper: Keeper, { county, organisationId, year }: Of): Promise<void> {
   await ctx.query(
     sql`insert into reviews.box (county, organisation_id, year, key_sealed) values (${county}, ${organisationId}, ${year}, ${keeper.newKey()})`,
@@ -41,18 +41,19 @@ export async function setUpBox(ctx: Context, keeper: Keeper, { county, organisat
 }
 
 /**
- * Comes to the box and holds it until the end of the transaction. The one in this machine's memory is the box, whatever the database says of it.
- * When it should be here and is not it is lost: an empty one takes its place, and the phones hand their ballots in again.
- * @returns undefined when there is none (any more) @throws DomainError BOX_ELSEWHERE
+ * Loads the box and locks it until the transaction ends. The copy in this machine's memory takes precedence over the database row. If it
+ * should be here but is missing, an empty box replaces it and phones resubmit their ballots.
+ * @returns undefined if the box does not exist or was destroyed
+ * @throws DomainError BOX_ELSEWHERE
  */
 export async function findBox(ctx: Context, keeper: Keeper, review: Of): Promise<Reached | undefined> {
-  // Held in PostgreSQL's memory: a lock on the row would write down when each ballot came.
+  // An advisory lock stays in PostgreSQL's memory. A row lock would write to disk when each ballot arrived.
   await ctx.query(sql`select pg_advisory_xact_lock(hashtextextended(${`${review.organisationId} ${review.year}`}, ${lockOfBoxes}))`)
   const known = await lookFor(ctx, review)
   if (known === undefined) return undefined
   if (known.keeperId !== null && known.keeperId !== keeper.id) throw elsewhere()
   const found = keeper.read(review, known.keySealed)
-  // Counted before: who asks for the sums a second time would learn a ballot from the difference.
+  // Never recreate a counted box. The difference between two counts could reveal a ballot.
   if (found === undefined && keeper.isClosed(review)) return undefined
   const { keySealed } = known
   if (found !== undefined && known.keeperId !== null && known.id === found.id) return { keySealed, content: found }
@@ -66,7 +67,10 @@ export async function findBox(ctx: Context, keeper: Keeper, review: Of): Promise
   return { keySealed, content }
 }
 
-/** Comes to the box like `findBox`. @throws DomainError NOT_FOUND when there is none (any more), BOX_ELSEWHERE */
+/**
+ * Like `findBox`, but throws if there is no box.
+ * @throws DomainError NOT_FOUND, BOX_ELSEWHERE
+ */
 export async function reachBox(ctx: Context, keeper: Keeper, review: Of): Promise<Reached> {
   const box = await findBox(ctx, keeper, review)
   if (box !== undefined) return box
@@ -88,14 +92,16 @@ const elsewhere = () =>
     },
   })
 
-/** Sorted by key, so that the box does not tell in which order members came. */
+/** Sorts by key, so that the box does not reveal the order of voting. */
 const sorted = <T>(entries: Record<string, T>): Record<string, T> =>
   Object.fromEntries(Object.entries(entries).toSorted(([a], [b]) => (a < b ? -1 : 1)))
 
 /**
- * Notes in the box who takes a token. This list decides: the owner of the database can change the one there.
- * @param who the member and their account, since the database says which belongs to which
- * @param blinded what the phone asks with @returns false when one of them took a token with another question before
+ * Checks that a voter may take a token and, if `record` is set, adds them to the box's voter list. This list is authoritative, because the
+ * database owner could edit the one in the database.
+ * @param voterIds both member id and account id, because the link between them is also in the database
+ * @param blinded the phone's blinded token request
+ * @returns false if either id already took a token with a different request
  */
 export function noteVoter(
   keeper: Keeper,
@@ -112,7 +118,10 @@ export function noteVoter(
   return true
 }
 
-/** Opens a ballot, which lives from here to the sums. @throws DomainError BALLOT_INVALID */
+/**
+ * Decrypts a ballot. The plaintext exists only until it is added to the totals.
+ * @throws DomainError BALLOT_INVALID
+ */
 export async function openBallot({ content }: Reached, sealed: string): Promise<z.output<typeof BallotRows>> {
   try {
     const { plaintext } = await compactDecrypt(sealed, await importJWK(content.opens, 'ECDH-ES'))
@@ -122,7 +131,11 @@ export async function openBallot({ content }: Reached, sealed: string): Promise<
   }
 }
 
-/** Puts a ballot in. Whoever is not named on it is an abstention. @param input of the token @returns true when it was used already: the first ballot counts */
+/**
+ * Adds a ballot to the totals. Leaving a member out is an abstention.
+ * @param input the token's input value
+ * @returns `repeated: true` if the token was already used; only the first ballot counts
+ */
 export async function cast(
   ctx: Context,
   keeper: Keeper,
@@ -138,7 +151,7 @@ export async function cast(
     throw validationError('BALLOT_INVALID', 'body.sealed', '没有这个等次。', 'There is no such grade.')
   const { keySealed, content } = await reachBox(ctx, keeper, review)
   if (content.tokens.includes(input)) return { boxId: content.id, repeated: true }
-  // Sums are on their way into the database: one ballot more would show as the difference.
+  // The totals are being written to the database. One more ballot could be identified from the difference.
   if (keeper.isClosed(review)) throw new DomainError('BUSY', { retryAfter: 5 })
   const votes = { ...content.votes }
   for (const { memberId, grade } of rows) {
@@ -149,20 +162,23 @@ export async function cast(
   return { boxId: content.id, repeated: false }
 }
 
-/** How many ballots are in the box; null when this machine does not keep it. */
+/** Returns the number of ballots in the box, or null if another machine stores it. */
 export async function countBallots(ctx: Context, keeper: Keeper, review: Of): Promise<number | null> {
   const known = await lookFor(ctx, review)
   if (known === undefined || known.keeperId === null) return 0
   return known.keeperId === keeper.id ? (keeper.read(review, known.keySealed)?.tokens.length ?? 0) : null
 }
 
-/** Votes by member, only where enough ballots rate that member: an empty ballot hides nobody's vote. */
+/** Returns the totals of members who were rated on enough ballots. Blank ballots do not count, because they add no anonymity. */
 const linesToCount = ({ content }: Reached) =>
   Object.entries(content.votes).filter(([, counts]) => counts.reduce((sum, count) => sum + count, 0) >= ballotsToCount())
 
 export const canBeCounted = (box: Reached): boolean => linesToCount(box).length > 0
 
-/** Closes the box for good: what is read now is the same however often it is read. @returns votes by member, without those whom too few ballots rate */
+/**
+ * Closes the box permanently, so that its totals can never change.
+ * @returns votes by member, without members rated on too few ballots
+ */
 export function closeBox(keeper: Keeper, review: Of, box: Reached): Map<string, Votes> {
   keeper.close(review)
   return new Map(
@@ -173,7 +189,7 @@ export function closeBox(keeper: Keeper, review: Of, box: Reached): Map<string, 
   )
 }
 
-/** Destroys the box and its key, counted or not; where another machine keeps it, that one does so within a minute. */
+/** Deletes the box and its key, counted or not. If another machine stores it, that machine deletes its copy within a minute. */
 export async function destroyBox(ctx: Context, keeper: Keeper, review: Of): Promise<void> {
   await ctx.query(sql`delete from reviews.box where ${ofReview(review)}`)
   ctx.after(() => keeper.remove(review))

@@ -1,27 +1,30 @@
 /**
- * Keeps boxes as files in the machine's memory, each sealed with a key of its own that stands in the database: neither is of use alone.
- * They outlive this process and end with the machine's power; every process of the machine finds the same ones. What is here decides, and not
- * what the database says of it: one box for each review, one token for each member, and the sums leave the box once. That a box was closed
- * stands on the disk, since it must outlive the power and every key.
+ * Stores ballot boxes as files in the machine's memory. Each is encrypted with its own key, which is in the database, so neither part is
+ * useful alone. The files are shared by the machine's processes and survive a process restart, but not a power loss.
+ *
+ * This store, not the database, enforces one box per review, one token per member and a single count. The marker for a closed box is on
+ * disk, because it must survive power loss and key changes.
  */
 import { createCipheriv, createDecipheriv, generateKeyPairSync, type JsonWebKey, randomBytes, randomUUID } from 'node:crypto'
 import { existsSync, linkSync, lstatSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Secrets, Services } from '#platform'
 
-/** What is in a box: sums, who took a token, and which tokens were used. No ballot, no order, and nothing that leads from a member to a token. */
+/** A box holds vote totals, voters and used tokens. It holds no single ballot, no order, and no link from a member to a token. */
 export interface Content {
-  /** Another one in another memory: then phones hand in again. */
+  /** A replacement box gets a new id, which makes phones resubmit their ballots. */
   id: string
-  /** What tokens are made from, base64. It is nowhere else, so nobody makes any of what was stolen. */
+  /** Secret from which tokens are derived, base64. Stored only here, so a stolen database cannot be used to forge tokens. */
   seed: string
-  /** Opens the ballots that are handed in. */
+  /** Private key that decrypts submitted ballots. */
   opens: JsonWebKey
-  /** Who took a token, by member and by account, sorted; with what their phone asked with (base64), which fits every token alike. */
+  /**
+   * Maps each voter's member id and account id to their blinded request (base64), sorted by id. The request cannot be linked to a token.
+   */
   voters: Record<string, string>
-  /** Sorted. */
+  /** Inputs of the used tokens, sorted. */
   tokens: string[]
-  /** Votes by member, sorted; each in the order of the grades. */
+  /** Vote totals, sorted by member id. Each array follows the order of the grades. */
   votes: Record<string, number[]>
 }
 
@@ -32,7 +35,7 @@ export interface Of {
 
 const own = process.getuid?.()
 const nameOf = ({ organisationId, year }: Of) => `${organisationId}-${year}`
-/** Written beside and put in place; what a killed process left of it is taken away later. */
+/** Suffix of temporary files for atomic writes. Those left by a killed process are deleted later. */
 const unfinished = '.new'
 const oldMilliseconds = 60_000
 
@@ -48,7 +51,7 @@ export const emptyContent = (): Content => ({
 export class Keeper {
   readonly #secrets: Secrets
   readonly #memoryDir: string
-  /** An empty file for each closed box. Its name depends on no key. */
+  /** Folder with an empty marker file per closed box. The names do not depend on any key. */
   readonly #closedDir: string
 
   constructor({ secrets, memoryDir, dataDir }: Pick<Services, 'secrets' | 'memoryDir' | 'dataDir'>) {
@@ -57,7 +60,10 @@ export class Keeper {
     this.#closedDir = join(dataDir, 'closed-boxes')
   }
 
-  /** Of this house alone: others on the machine have other keys. After a change of key it stays where it is. */
+  /**
+   * This installation's folder. Its name is derived from the lookup key, so installations on one machine do not collide. It stays the same
+   * after key rotation.
+   */
   get #folder(): string {
     const names = this.#secrets
       .lookups('boxes', this.#memoryDir)
@@ -65,7 +71,10 @@ export class Keeper {
     return names.find((name) => existsSync(name)) ?? names[0] ?? ''
   }
 
-  /** Which memory this is: another one when the machine has lost its power. @throws Error when somebody else made the folder */
+  /**
+   * Id of this machine's store. It changes after a power loss.
+   * @throws Error if another OS user owns the folder
+   */
   get id(): string {
     return (this.#read('keeper') ?? this.#begin()).toString('utf8')
   }
@@ -83,36 +92,39 @@ export class Keeper {
     try {
       linkSync(beside, file)
     } catch (error) {
-      // Another process was first.
+      // EEXIST means that another process created the id first.
       if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error
     }
     rmSync(beside)
     return readFileSync(file)
   }
 
-  /** A key for a new box, sealed for the database. */
+  /** Generates a box key, encrypted for storage in the database. */
   newKey(): Buffer {
     return this.#secrets.seal(randomBytes(32).toString('base64'))
   }
 
-  /** What is in a box; undefined when it is not here, or no longer whole. @throws Error when its key cannot be opened */
+  /**
+   * Reads a box. Returns undefined if it is missing or corrupt.
+   * @throws Error if its key cannot be decrypted
+   */
   read(review: Of, keySealed: Buffer): Content | undefined {
     const sealed = this.#read(nameOf(review))
     if (sealed === undefined) return undefined
-    // Outside: while keys are changed a process may lack the newest for seconds, and the box is not lost for that.
+    // Outside the try block: during key rotation a process may briefly lack the newest key, and the box must not count as lost.
     const key = this.#open(keySealed)
     try {
       const decipher = createDecipheriv('aes-256-gcm', key, sealed.subarray(0, 12), { authTagLength: 16 })
       decipher.setAuthTag(sealed.subarray(12, 28))
       const text = Buffer.concat([decipher.update(sealed.subarray(28)), decipher.final()]).toString('utf8')
-      // A box that was open before an update has no list of voters.
+      // Boxes opened by an earlier version have no voter list.
       return { voters: {}, ...(JSON.parse(text) as Omit<Content, 'voters'>) }
     } catch {
       return undefined
     }
   }
 
-  /** Writes a box anew as a whole: a process that is killed leaves what was there before, or this. */
+  /** Replaces a box atomically. A killed process leaves either the old or the new content. */
   write(review: Of, keySealed: Buffer, content: Content): void {
     const nonce = randomBytes(12)
     const cipher = createCipheriv('aes-256-gcm', this.#open(keySealed), nonce)
@@ -122,10 +134,10 @@ export class Keeper {
     renameSync(`${file}${unfinished}`, file)
   }
 
-  /** Closes a box for good, whatever the database says of it later: no ballot more, and when it is gone no other in its place. */
+  /** Closes a box permanently, whatever the database says later. It accepts no more ballots and is never replaced. */
   close(review: Of): void {
     mkdirSync(this.#closedDir, { recursive: true, mode: 0o700 })
-    // Flushed: it must be on the disk before the sums are in the database.
+    // The marker must be on disk before the totals reach the database.
     writeFileSync(join(this.#closedDir, nameOf(review)), '', { mode: 0o600, flush: true })
   }
 
@@ -137,13 +149,13 @@ export class Keeper {
     rmSync(join(this.#folder, nameOf(review)), { force: true })
   }
 
-  /** Destroys every box but these: one that was counted, given up or taken over elsewhere must not be found here with older sums. */
+  /** Deletes all other boxes, so that no old totals remain of a box that was counted, discarded or moved to another machine. */
   keepOnly(reviews: readonly Of[]): void {
     const [folder, kept] = [this.#folder, new Set(['keeper', ...reviews.map(nameOf)])]
     if (!existsSync(folder)) return
     for (const name of readdirSync(folder)) {
       const file = join(folder, name)
-      // One that was just begun may be younger than the list of those to keep.
+      // Skip recent files, because a box may have been created after the list was read.
       if (!kept.has(name) && isOld(file)) rmSync(file, { force: true })
     }
   }
@@ -162,7 +174,7 @@ export class Keeper {
   }
 }
 
-/** Does no process write it any more? */
+/** Returns whether a file is old enough that no process is still writing it. */
 function isOld(file: string): boolean {
   const written = statSync(file, { throwIfNoEntry: false })?.mtimeMs
   return written !== undefined && written < Date.now() - oldMilliseconds

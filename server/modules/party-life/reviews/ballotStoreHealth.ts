@@ -1,6 +1,6 @@
 /**
- * Looks after boxes: their keepers say that they are there; the boxes of one that is gone begin anew, and whoever voted is told once. All in real
- * time, whatever the clock of the house says: a machine is there or not.
+ * Heartbeats and failover for ballot stores. When a store disappears, its boxes are replaced and their voters are notified once. Uses real
+ * time instead of the application clock, because liveness does not follow a simulated clock.
  */
 import { type Context, type Services, sql, transact } from '#platform'
 import { findNodes } from '#modules/directory/organisations'
@@ -9,10 +9,13 @@ import { ofReview } from './read.ts'
 import { tellReviewed } from './notifications.ts'
 
 const sayMilliseconds = 30_000
-/** Boxes of one portion. */
+/** Number of boxes per batch. */
 const atOnce = 100
 
-/** Says as long as this process answers requests that its memory is there, and destroys what is no longer a box of it. @returns stops it */
+/**
+ * Sends this store's heartbeat and deletes its obsolete boxes while the process serves requests.
+ * @returns a function that stops the heartbeat
+ */
 export function sayWeKeep(services: Services): () => void {
   const { pool } = services
   const keeper = new Keeper(services)
@@ -26,7 +29,7 @@ export function sayWeKeep(services: Services): () => void {
   return () => clearInterval(timer)
 }
 
-/** Destroys boxes that were counted, given up, or taken over by another machine. */
+/** Deletes boxes that were counted, discarded or taken over by another machine. */
 export async function tidy(ctx: Context, keeper: Keeper): Promise<void> {
   keeper.keepOnly(
     await ctx.query(sql<{ organisationId: string; year: string }>`
@@ -35,8 +38,9 @@ export async function tidy(ctx: Context, keeper: Keeper): Promise<void> {
 }
 
 /**
- * Gives up keepers that were not heard of. After the database was away nobody was heard of, so they are doubted first and have three
- * minutes to speak up. @returns `'again'` while there may be more
+ * Removes stores without a heartbeat, releases their boxes and notifies the voters. A store is first marked as suspect and gets three more
+ * minutes, because all stores look silent after a database outage.
+ * @returns `'again'` if more may remain
  */
 export async function replaceLostBoxes(ctx: Context): Promise<void | 'again'> {
   await ctx.query(

@@ -1,18 +1,21 @@
 /**
- * The arithmetic of tokens, in a thread of its own: some twenty milliseconds for each would hold up whoever else waits for an answer.
- * POPRF of RFC 9497 over ristretto255; both sides know the review a token is about.
+ * Worker thread for token cryptography, which takes about 20 ms per token and would block the event loop. Uses POPRF (RFC 9497) over
+ * ristretto255, with the review as public input.
  */
 import { parentPort } from 'node:worker_threads'
 import { ristretto255_oprf } from '@noble/curves/ed25519.js'
 
-/** What is asked of the thread, in the keys that follow from `seed`: to answer a phone, to make a token oneself, or only the public key. */
+/**
+ * A request, using keys derived from `seed`. With `input` it computes a token, with `blinded` it evaluates a phone's request, and with
+ * neither it returns the public key.
+ */
 export interface Question {
   seed: Uint8Array
   about: string
   blinded?: Uint8Array
   input?: Uint8Array
 }
-/** Undefined when what was sent is no element of the group. */
+/** Undefined if the blinded value is not a group element. */
 export type Answer = { evaluated: Uint8Array; proof: Uint8Array } | Uint8Array | undefined
 
 const bytes = (text: string) => new TextEncoder().encode(text)

@@ -1,10 +1,10 @@
-/** Reviews that are over, as the duties of a branch read them. */
+/** Review queries for other modules, such as duties. */
 import { type Context, type Node, sql } from '#platform'
 import { type Grade, peopleOf } from './read.ts'
 
 export interface ClosedReview {
   organisationId: string
-  /** That was reviewed; it may have been closed in the next. */
+  /** The year under review. The review may have been closed in the next year. */
   year: string
   gatheringId: string | null
 }
@@ -22,7 +22,7 @@ export async function closedReviews(
   return Map.groupBy(rows, ({ organisationId }) => organisationId)
 }
 
-/** Who is asked to rate and to write about themselves now, and for which year; undefined while nobody is. Nothing of who has done it. */
+/** Returns the year and participants of the branch's open rating, or undefined. Does not reveal who has voted. */
 export async function ratingNow(
   ctx: Context,
   { id, county }: Node,
@@ -33,6 +33,9 @@ export async function ratingNow(
   return { year: review.year, people: await peopleOf(ctx, { county, organisationId: id, year: review.year }) }
 }
 
-/** For their letter of introduction: the year of a member's last closed review, in whichever branch, and their grade; whoever was on probation has none. */
+/**
+ * Returns the year and grade of a member's last closed review in any branch, for the letter of introduction. Probationary members have no
+ * grade.
+ */
 export const lastReviewOf = (ctx: Context, county: string, memberId: string) =>
   ctx.find(sql<{ year: string; grade: Grade | null }>`select year, grade from reviews.last_of(${county}, ${memberId})`)

@@ -1,4 +1,4 @@
-/** What is sealed about one person: the self-assessment, the organisation's opinion, corrections; and the letter made of it. */
+/** A member's encrypted review documents (self-assessment, organisation's opinion, amendments) and the feedback letter built from them. */
 import type { z } from 'zod'
 import type { amendedFields, Letter } from '#contract/party-life/reviews'
 import { type Context, DomainError, type Node, type Secrets, sql } from '#platform'
@@ -24,7 +24,10 @@ export const openAssessment = (secrets: Secrets, { assessmentSealed }: Pick<Stor
 export const openOpinion = (secrets: Secrets, { opinionSealed }: Pick<StoredPerson, 'opinionSealed'>): string =>
   opinionSealed === null ? '' : secrets.open(opinionSealed)
 
-/** Writes what a member says of themselves; the same text twice is written once. @throws DomainError WRONG_STATE */
+/**
+ * Stores a member's self-assessment. Idempotent.
+ * @throws DomainError WRONG_STATE
+ */
 export async function assess(
   ctx: Context,
   secrets: Secrets,
@@ -45,7 +48,10 @@ export async function assess(
   ctx.happened('reviews.assessment.written', branch, memberId, { data: { year } })
 }
 
-/** Everything about one person, opened. The purpose is in the audit row, which the person sees. @throws DomainError NOT_FOUND */
+/**
+ * Decrypts all review documents of a member. The read is audited with its purpose, which the member can see.
+ * @throws DomainError NOT_FOUND
+ */
 export async function openPapers(ctx: Context, secrets: Secrets, branch: Node, year: string, memberId: string) {
   const review = await stored(ctx, branch, year)
   const person = await personOf(ctx, review, memberId)
@@ -62,7 +68,10 @@ export async function openPapers(ctx: Context, secrets: Secrets, branch: Node, y
   }
 }
 
-/** My own letter. @throws DomainError NOT_FOUND while it is not ready */
+/**
+ * Returns the caller's feedback letter.
+ * @throws DomainError NOT_FOUND until the review is closed
+ */
 export async function myLetter(ctx: Context, secrets: Secrets, branch: Node, year: string, memberId: string) {
   const review = await stored(ctx, branch, year)
   if (review.closedOn === null) throw new DomainError('NOT_FOUND', { sentence: notReady })
@@ -103,7 +112,7 @@ async function letter(
   }
 }
 
-/** Few votes would tell who gave them. */
+/** Formats vote totals. Hides small totals, which could identify the voters. */
 function votesInWords(votes: Votes | null, who: { zh: string; en: string }) {
   const sum = votes === null ? 0 : sumOf(votes)
   if (votes === null || sum < votesToShow())

@@ -1,4 +1,4 @@
-/** My part of the year, in whatever post I act. */
+/** The caller's own review, letters, talks and political birthday, whichever post they act in. */
 import type { z } from 'zod'
 import type { MyLife } from '#contract/party-life/anniversaries'
 import { reviewedMay } from '#contract/steps'
@@ -17,14 +17,14 @@ interface Self {
 
 const belongs = ['MEMBER', 'BRANCH_SECRETARY', 'RECORDER'] as const
 
-/** Me as a member and my branch, or undefined for somebody who is in none. */
+/** Returns the caller's member id and branch, or undefined if they belong to no branch. */
 export function findSelf(ctx: Context): Self | undefined {
   const { subjectId, posts } = ctx.account
   const home = belongs.flatMap((role) => posts.filter((post) => post.role === role))[0]
   return subjectId === null || home === undefined ? undefined : { memberId: subjectId, branch: home.node }
 }
 
-/** @throws DomainError NOT_FOUND for somebody who is in no branch */
+/** @throws DomainError NOT_FOUND if the caller belongs to no branch */
 export function self(ctx: Context): Self {
   const found = findSelf(ctx)
   if (found === undefined) {
@@ -45,7 +45,7 @@ const nothing: z.output<typeof MyLife> = {
   birthday: null,
 }
 
-/** For each year the review that was last closed with me in it, in whichever branch I was then; the latest first. */
+/** Lists the last closed review that included the caller for each year, in any branch, latest year first. */
 export const myLetters = async (ctx: Context, { memberId, branch }: Self) =>
   ctx.query(sql<{ year: string; organisationId: string }>`
     select distinct on (year) year, organisation_id from reviews.person p join reviews.review r using (county, organisation_id, year)

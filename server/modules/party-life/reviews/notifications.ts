@@ -1,4 +1,4 @@
-/** What people are told of a review, each once. */
+/** Review notifications. Each is sent once per person. */
 import { listAlternateApprovers } from '#modules/directory/organisations'
 import { accountsOf, type Context, type Node, retractNotifications, notifyAll } from '#platform'
 
@@ -34,7 +34,10 @@ const told = {
   },
 } as const
 
-/** Tells everybody reviewed who has an account, once. @param once of what happens several times, which one it is */
+/**
+ * Notifies those of the given members who have an account.
+ * @param once suffix of the deduplication key, for events that can happen more than once
+ */
 export async function tellReviewed(
   ctx: Context,
   { id, name }: Pick<Node, 'id' | 'name'>,
@@ -58,7 +61,7 @@ export async function tellReviewed(
   })
 }
 
-/** What nobody does for themselves, and what somebody must be allowed to do it for them. */
+/** Tasks that officers cannot do for themselves, with the permission that a substitute needs. */
 const toOthers = {
   toAssess: {
     may: 'assess:member',
@@ -80,10 +83,13 @@ const toOthers = {
   },
 } as const
 
-/** Under what others are told to do this for a member. */
+/** Returns the deduplication key of a request to do this task for a member. */
 export const toDoFor = (what: keyof typeof toOthers, memberId: string, year: string) => `reviews.${what}:${memberId}:${year}`
 
-/** Whoever is at it cannot do it for themselves: those who can are told, until it is done. @param lacks is it still to be done for this one? */
+/**
+ * Asks other officers to do this task for the caller, and retracts the requests that are complete.
+ * @param isPending whether the task is still open for a member
+ */
 export async function tellOthers<Person extends { memberId: string; name: string }>(
   ctx: Context,
   branch: Node,

@@ -1,4 +1,4 @@
-/** The organisation's opinion: grade and text of each, the closing with its third, and corrections that stay visible. */
+/** The organisation's grade and opinion for each member, closing the review with its one-third limit on 优秀, and visible amendments. */
 import type { amendReview, closeReview, putOpinion } from '#contract/party-life/reviews'
 import type { BodyOf } from '#contract/operation'
 import { grades } from '#contract/party-life/reviews'
@@ -26,17 +26,17 @@ import { tellOthers, tellReviewed, toDoFor } from './notifications.ts'
 
 const listed = (names: readonly string[]) => names.join('、')
 
-/** Nobody writes their own grade and opinion, nor corrects them. */
+/** Separation of duties: members cannot write or amend their own grade and opinion. */
 export const notOneself = (ctx: Context, branch: Node, memberId: string): Contributors =>
   another(ctx, branch, 'assess:member', { subjects: [memberId] })
 
 const lacks = ({ opinionSealed, probationary, grade }: StoredPerson) => opinionSealed === null || (!probationary && grade === null)
 
-/** The last opinion is written: the secretary can go on. One that is taken back takes this back too. */
+/** Asks the secretary to close the review once all opinions are written. Retracts the request if one is removed. */
 async function tellComplete(ctx: Context, branch: Node, { year }: Stored, people: readonly StoredPerson[]): Promise<void> {
   if (people.some(lacks)) return retractNotifications(ctx, [toClose(branch, year)])
   const secretaries = await holdersOf(ctx, branch.id, ['BRANCH_SECRETARY'])
-  // Whoever writes the last one sees it before them.
+  // The caller wrote the last opinion and needs no notification.
   const waiting = secretaries.filter((accountId) => accountId !== ctx.account.id)
   await notifyAll(ctx, waiting, {
     kind: 'reviews.toClose',
@@ -50,7 +50,11 @@ async function tellComplete(ctx: Context, branch: Node, { year }: Stored, people
 
 const toClose = ({ id }: Node, year: string) => `reviews.toClose:${id}:${year}`
 
-/** Writes grade and opinion of one. @param version of the person @throws DomainError STALE_VERSION, WRONG_STATE, NOT_FOUND */
+/**
+ * Stores a member's grade and opinion.
+ * @param version version of the member's row, not of the review
+ * @throws DomainError STALE_VERSION, WRONG_STATE, NOT_FOUND
+ */
 export async function opine(
   ctx: Context,
   secrets: Secrets,
@@ -81,7 +85,10 @@ export async function opine(
   ctx.happened('reviews.opinion.written', branch, memberId, { data: { year } })
 }
 
-/** Closes the review; everybody is told that their letter is ready. @throws DomainError REVIEW_INCOMPLETE, TOO_MANY_EXCELLENT, STALE_VERSION */
+/**
+ * Closes the review and notifies the members that their letters are ready.
+ * @throws DomainError REVIEW_INCOMPLETE, TOO_MANY_EXCELLENT, STALE_VERSION
+ */
 export async function close(ctx: Context, branch: Node, year: string, { version, overReason }: BodyOf<typeof closeReview>): Promise<void> {
   const review = await stored(ctx, branch, year, true)
   if (review.state === 'CLOSED' && version < review.version) return
@@ -116,7 +123,10 @@ export async function close(ctx: Context, branch: Node, year: string, { version,
   ctx.happened('reviews.review.closed', branch, branch.id, { data: { year } })
 }
 
-/** Corrects a closed review; what stood there before stays beside it. The same correction twice is one. @throws DomainError ID_TAKEN, WRONG_STATE */
+/**
+ * Amends a closed review and keeps the old value visible. Idempotent.
+ * @throws DomainError ID_TAKEN, WRONG_STATE
+ */
 export async function amend(
   ctx: Context,
   secrets: Secrets,

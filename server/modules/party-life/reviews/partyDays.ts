@@ -1,4 +1,4 @@
-/** 政治生日 and 重温入党誓词 of a month: a list for whoever looks after the branch, a card for oneself. */
+/** Political birthdays (政治生日) and oath renewals (重温入党誓词): a monthly list for branch officers and a card for each member. */
 import { aboutGatherings, heldSegments } from '#modules/party-life/meetings'
 import { joinedIn } from '#modules/directory/members'
 import { type Context, DomainError, type Node, sql } from '#platform'
@@ -30,7 +30,10 @@ async function oathsOf(ctx: Context, branch: Node) {
   })
 }
 
-/** Notes that the oath was renewed at a gathering on record. @throws DomainError NOT_FOUND */
+/**
+ * Records that the oath was renewed at a confirmed gathering.
+ * @throws DomainError NOT_FOUND
+ */
 export async function putOath(ctx: Context, branch: Node, gatheringId: string, note: string) {
   const today = dayOf(ctx.now)
   const held = await heldSegments(ctx, branch.county, [branch.id], addYears(today, -3), today)
@@ -43,7 +46,7 @@ export async function putOath(ctx: Context, branch: Node, gatheringId: string, n
   return { gatheringId, title: about?.title ?? '', heldOn: about?.heldOn ?? null, note }
 }
 
-/** My next political birthday: this month, or within the eleven that follow. */
+/** Returns the member's political birthday in this month or the next eleven, or null. */
 export async function myBirthday(ctx: Context, branch: Node, memberId: string) {
   const joinedOn = (await joinedIn(ctx, branch)).find((member) => member.memberId === memberId)?.joinedOn
   if (joinedOn === undefined) return null

@@ -1,9 +1,4 @@
-/**
- * Given a branch of seven with its secretary and its recorder: each step of a review is asked of whoever does it, and of nobody once it is done.
- *
- * Seen to fail as it was: nobody was asked, a ballot that was destroyed read as cast, the duty stayed open after the review was closed, and what
- * one had been asked stood in the inbox when it was done.
- */
+/** Tests that each step of a review appears as a task for the responsible person and disappears once it is done, in a branch of seven. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { listDuties } from '#contract/party-life/duties'
 import * as life from '#contract/party-life/anniversaries'
@@ -51,8 +46,8 @@ async function write(by: Person, memberId: string, opinion = '能履行党员义
   await by.call(reviews.putOpinion, { params: at({ memberId }), body: { grade: 'QUALIFIED', opinion, version } })
 }
 
-describe('whose turn it is', () => {
-  test('every member is asked to write about themselves and to vote, until they have', async () => {
+describe('pending review steps', () => {
+  test('each member has tasks for the self-assessment and the vote until they are done', async () => {
     await secretary.call(reviews.putReview, { params: at({}), body: {} })
     expect(await turnsOf(member)).toEqual([])
     await secretary.call(reviews.openRatings, { params: at({}), body: { version: 1 } })
@@ -72,14 +67,14 @@ describe('whose turn it is', () => {
     expect((await member.call(life.getMyLife)).review).toMatchObject({ cast: true, destroyed: false })
   })
 
-  test('whose ballot was destroyed is asked to vote on paper', async () => {
+  test('a member whose ballot was discarded is asked to vote on paper', async () => {
     const { version } = await see()
     await secretary.call(reviews.closeRatings, { params: at({}), body: { version, withoutPhones: true } })
     expect(await turnsOf(member)).toEqual(['ON_PAPER'])
     expect((await member.call(life.getMyLife)).review).toMatchObject({ cast: false, destroyed: true })
   })
 
-  test('votes on whoever enters them are left to somebody else, who is told until it is done', async () => {
+  test("another officer is asked to enter the secretary's own tally until it is done", async () => {
     expect(await turnsOf(recorder)).toEqual(['ON_PAPER', 'TALLY', 'OPINE'])
     await enter(
       secretary,
@@ -94,7 +89,7 @@ describe('whose turn it is', () => {
     expect(await toldTo(recorder, 'reviews.toTally')).toBe(0)
   })
 
-  test('the secretary is told when the last opinion is written, and closes the review', async () => {
+  test('the secretary is asked to close the review when the last opinion is written', async () => {
     for (const id of ids) if (id !== secretary.memberId) await write(secretary, id)
     expect(await turnsOf(secretary)).toEqual(['ON_PAPER'])
     expect(await toldTo(recorder, 'reviews.toAssess')).toBe(1)
@@ -104,7 +99,7 @@ describe('whose turn it is', () => {
     expect(await turnsOf(secretary)).toEqual(['ON_PAPER', 'CLOSE'])
     expect(await toldTo(secretary, 'reviews.toClose')).toBe(1)
 
-    // One that is taken back takes that back too.
+    // Removing an opinion retracts the request.
     await write(recorder, secretary.memberId, '')
     expect(await turnsOf(secretary)).toEqual(['ON_PAPER'])
     expect(await toldTo(secretary, 'reviews.toClose')).toBe(0)
@@ -112,7 +107,7 @@ describe('whose turn it is', () => {
     expect(await toldTo(secretary, 'reviews.toClose')).toBe(1)
   })
 
-  test('with the review closed nothing is asked any more, and the duty of the year is met', async () => {
+  test('closing the review clears all tasks and meets the yearly duty', async () => {
     const owed = async () => {
       await testApp.catchUp()
       const { items } = await secretary.call(listDuties, {

@@ -1,6 +1,6 @@
 /**
- * Whose turn it is, as 今天 asks: read from what is on record, so that a turn ends when the thing is done, whoever did it. Whether somebody
- * has voted is known by their token alone; who voted on paper is known to nobody but themselves.
+ * Pending review steps for the Today page (今天). They are derived from the records, so a step disappears as soon as it is done. Taking a
+ * token counts as voting. The server does not know who voted on paper.
  */
 import { holds } from '#contract/roles'
 import { byName } from '#modules/directory/areas'
@@ -9,25 +9,25 @@ import { findSelf } from './mine.ts'
 import { areDestroyed, ofReview, type Stored } from './read.ts'
 
 /**
- * 写自评 · 投互评票 · 改投纸质票 · 录入票数 · 写评定意见 · 结束评议.
- * ON_PAPER: the ballots from phones were destroyed, one's own among them.
+ * A pending step: ASSESS 写自评, VOTE 投互评票, ON_PAPER 改投纸质票, TALLY 录入票数, OPINE 写评定意见, CLOSE 结束评议.
+ * ON_PAPER means that the phone ballots, including the caller's, were discarded.
  */
 export interface Turn {
   turn: 'ASSESS' | 'VOTE' | 'ON_PAPER' | 'TALLY' | 'OPINE' | 'CLOSE'
   organisationId: string
-  /** That is reviewed, `2026`. */
+  /** The year under review, such as `2026`. */
   year: string
-  /** Whose votes or opinions are lacking. */
+  /** Names of the members whose tallies or opinions are missing. */
   names: string[]
 }
 
 type Turns = Turn[]
 type Open = Pick<Stored, 'county' | 'organisationId' | 'year' | 'state' | 'ballots'>
 
-/** In the post of the context, or without one as a member. */
+/** Lists the caller's pending steps: as an officer if the context has a post, otherwise as a member. */
 export const myTurns = (ctx: Context): Promise<Turns> => (ctx.caller.post === null ? asMember(ctx) : inOffice(ctx))
 
-/** The review of a branch that members are asked for now. */
+/** Finds a branch's latest review that is not closed. */
 const findOpen = (ctx: Context, branch: { county: string; id: string }): Promise<Open | undefined> =>
   ctx.find(sql<Open>`
     select county, organisation_id, year, state, ballots from reviews.review
@@ -57,7 +57,7 @@ interface Person {
   written: boolean
 }
 
-/** Nobody enters votes or writes an opinion about themselves, so each is asked for what the others lack. */
+/** Lists an officer's pending steps. Leaves out their own tally and opinion, which another officer must enter. */
 async function inOffice(ctx: Context): Promise<Turns> {
   const { post } = ctx.caller
   if (post === null || !holds(post.role, 'write:review')) return []

@@ -1,4 +1,4 @@
-/** The preparation: which meeting it is done at, what is done before it, and who is reviewed. */
+/** Prepares a review: its gathering, its preparation steps and the members to be reviewed. */
 import type { BodyOf } from '#contract/operation'
 import type { putPreparation } from '#contract/party-life/reviews'
 import { heldSegments } from '#modules/party-life/meetings'
@@ -14,7 +14,10 @@ import { tellReviewed } from './notifications.ts'
 /** Organisations whose members review each other. */
 const reviewing = ['BRANCH', 'JOINT_BRANCH', 'FLOATING_ORG']
 
-/** Begins the review of a year, or names another meeting. The same request twice is the same review once. @throws DomainError KIND_NOT_APPLICABLE, WRONG_STATE, INVALID */
+/**
+ * Creates a year's review or changes its linked gathering. Idempotent.
+ * @throws DomainError KIND_NOT_APPLICABLE, WRONG_STATE, INVALID
+ */
 export async function prepare(ctx: Context, branch: Node, year: string, { gatheringId }: { gatheringId: string | null }): Promise<void> {
   if (!reviewing.includes(branch.kind)) {
     throw new DomainError('KIND_NOT_APPLICABLE', {
@@ -43,7 +46,7 @@ export async function prepare(ctx: Context, branch: Node, year: string, { gather
   ctx.happened(before === undefined ? 'reviews.review.begun' : 'reviews.review.prepared', branch, branch.id, { data: { year } })
 }
 
-/** The meeting is on record in this branch, as an organisational-life meeting or a review, in that year or the first months after it. */
+/** Checks that the gathering is this branch's confirmed organisational-life meeting or review, held in that year or the next six months. */
 async function checkGathering(ctx: Context, branch: Node, year: string, gatheringId: string): Promise<void> {
   const held = await heldSegments(ctx, branch.county, [branch.id], `${year}-01-01`, addMonths(`${year}-12-31`, 6))
   const fits = held.some((one) => one.gatheringId === gatheringId && (one.kind === 'ORG_LIFE_MEETING' || one.kind === 'DEMOCRATIC_REVIEW'))
@@ -57,7 +60,10 @@ async function checkGathering(ctx: Context, branch: Node, year: string, gatherin
   )
 }
 
-/** Those on the roster of today are reviewed; what somebody already wrote about themselves stays. @returns them */
+/**
+ * Sets the reviewed members to today's roster and keeps their existing self-assessments.
+ * @returns the members
+ */
 async function fixRoster(ctx: Context, branch: Node, year: string): Promise<RosterMember[]> {
   const members = await rosterOf(ctx, branch)
   const ids = members.map(({ memberId }) => memberId)
@@ -69,7 +75,7 @@ async function fixRoster(ctx: Context, branch: Node, year: string): Promise<Rost
   return members
 }
 
-/** One step of the preparation. */
+/** Records the date and note of a preparation step. */
 export async function prepareStep(
   ctx: Context,
   branch: Node,
@@ -87,7 +93,10 @@ export async function prepareStep(
   ctx.happened('reviews.review.prepared', branch, branch.id, { data: { year, step } })
 }
 
-/** Opens the ratings: the roster of the day is fixed, and everybody on it is told once. @throws DomainError STALE_VERSION, WRONG_STATE */
+/**
+ * Opens the ratings: freezes today's roster, creates the ballot box and notifies the members.
+ * @throws DomainError STALE_VERSION, WRONG_STATE
+ */
 export async function open(ctx: Context, keeper: Keeper, branch: Node, year: string, version: number): Promise<void> {
   const review = await stored(ctx, branch, year, true)
   if (review.state === 'RATING' && version < review.version) return

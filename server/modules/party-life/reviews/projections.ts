@@ -1,4 +1,4 @@
-/** Reviews and talks follow their branch when it moves, and a member's part in a review follows the member. */
+/** Updates paths when a branch moves, and carries a transferred member's self-assessment to the new branch. */
 import { followingMoves } from '#modules/directory/organisations'
 import { type Projection, sql } from '#platform'
 
@@ -12,8 +12,8 @@ export const followOrganisations = followingMoves('reviews', [
 ])
 
 /**
- * Whoever comes to a branch that is preparing its review is in it at once, with what they had written about themselves for a review that is not closed. Where they
- * were they drop out when the ratings open.
+ * Adds a transferred member, with their self-assessment from an open review, to the review that the new branch is preparing. The old branch
+ * drops them when it opens its ratings.
  */
 export const followMembers: Projection = {
   name: 'reviews.followMembers',
@@ -32,6 +32,6 @@ export const followMembers: Projection = {
         update reviews.review r set people = (select count(*) from reviews.person p where ${ofReview}) where ${here} and state = 'PREPARING'`)
     }
   },
-  // What went along stays.
+  // Nothing to reset: copied rows are kept.
   async reset() {},
 }

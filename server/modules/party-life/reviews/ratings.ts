@@ -1,4 +1,4 @@
-/** The ratings: tallies of paper as they are entered, and the count, after which only numbers are left. */
+/** Enters paper tallies and counts the phone ballots. After the count, only totals remain. */
 import type { closeRatings, putTallies } from '#contract/party-life/reviews'
 import type { BodyOf } from '#contract/operation'
 import { type Context, DomainError, type Node, sql, validationError } from '#platform'
@@ -15,7 +15,10 @@ import { countTokens } from './tokens.ts'
 const same = (a: Votes | null, b: Votes) => a !== null && JSON.stringify(ordered(a)) === JSON.stringify(ordered(b))
 const ordered = (votes: Votes) => [votes.EXCELLENT, votes.QUALIFIED, votes.BASICALLY_QUALIFIED, votes.UNQUALIFIED]
 
-/** Enters the tallies of secret paper; may be corrected until the review is closed. @throws DomainError NOT_ON_ROSTER, VOTES_DO_NOT_ADD_UP */
+/**
+ * Stores the tallies of secret paper ballots. They can be corrected until the review is closed, within the limits of `checkHand`.
+ * @throws DomainError NOT_ON_ROSTER, VOTES_DO_NOT_ADD_UP
+ */
 export async function enterTallies(
   ctx: Context,
   branch: Node,
@@ -47,7 +50,7 @@ export async function enterTallies(
       )
     }
   }
-  // Those not sent this time keep their tallies, so they are held against the new number too.
+  // Members not in this request keep their tallies, so check those against the new number of voters too.
   const left = people.find(
     ({ memberId, masses }) => masses !== null && sumOf(masses) > massVoters && !rows.some((row) => row.memberId === memberId),
   )
@@ -70,7 +73,7 @@ export async function enterTallies(
   ctx.happened('reviews.review.tallied', branch, branch.id, { data: { year } })
 }
 
-/** Nobody writes their own votes, and once the sums of the phones are known the paper beside them stands. */
+/** Rejects an officer's own tally, and changes to paper peer votes after the phone ballots were counted. */
 function checkHand(ctx: Context, review: Stored, row: { paper: Votes }, person: StoredPerson, n: number): void {
   if (person.memberId === ctx.account.subjectId) {
     throw validationError(
@@ -92,8 +95,8 @@ function checkHand(ctx: Context, review: Stored, row: { paper: Votes }, person: 
 }
 
 /**
- * Whoever voted on a phone does not vote on paper: held against how many ballots there are, which everybody may know, and not against what
- * is on them.
+ * Checks that paper votes do not exceed the number of members who did not vote by phone. Uses the public number of ballots, never their
+ * content.
  */
 function checkPapers(name: string, papers: number, most: number, path: string): void {
   if (papers <= most) return
@@ -107,8 +110,9 @@ function checkPapers(name: string, papers: number, most: number, path: string): 
 }
 
 /**
- * Closes the ratings: the sums come out of the box, which is destroyed. With too few ballots from phones the sums would tell who wrote
- * what, so they are not counted. @throws DomainError STALE_VERSION, TOO_FEW_BALLOTS, BALLOTS_FORGED, VOTES_DO_NOT_ADD_UP, BOX_ELSEWHERE
+ * Closes the ratings, stores the totals and destroys the box. Too few phone ballots are not counted, because the totals could identify the
+ * voters.
+ * @throws DomainError STALE_VERSION, TOO_FEW_BALLOTS, BALLOTS_FORGED, VOTES_DO_NOT_ADD_UP, BOX_ELSEWHERE
  */
 export async function countRatings(
   ctx: Context,
@@ -126,7 +130,7 @@ export async function countRatings(
   await write(
     ctx,
     review,
-    // One on probation votes and gets no votes: the line for oneself would stand there alone.
+    // Probationary members vote but get no totals. Their only vote would be the row about themselves on their own ballot.
     people.map(({ memberId, probationary }) => ({ memberId, phones: (probationary ? undefined : votes.get(memberId)) ?? noVotes() })),
   )
   await ctx.query(sql`update reviews.review set state = 'OPINION', ballots = ${ballots}, version = version + 1 where ${ofReview(review)}`)
@@ -134,9 +138,9 @@ export async function countRatings(
   ctx.happened('reviews.review.counted', branch, branch.id, { data: { year, ballots } })
 }
 
-/** Ballots that cannot be counted are destroyed, and who voted is told to vote on paper. Good ones nobody destroys. */
+/** Discards phone ballots that cannot be counted and asks the voters to use paper. Countable ballots cannot be discarded. */
 async function giveUpBox(ctx: Context, keeper: Keeper, branch: Node, review: Stored) {
-  // There is no box when a backup from before the count was restored: the branch goes on with paper.
+  // The box is missing if a backup from before the count was restored. The branch then continues on paper.
   const box = await findBox(ctx, keeper, review)
   if (box !== undefined && box.content.tokens.length > 0 && amiss(box, await countTokens(ctx, review)) === undefined) {
     throw new DomainError('WRONG_STATE', {
@@ -152,15 +156,21 @@ async function giveUpBox(ctx: Context, keeper: Keeper, branch: Node, review: Sto
   return { ballots: 0, votes: new Map<string, Votes>() }
 }
 
-/** Why these ballots cannot be counted, if they cannot. @param taken how many took a token */
+/**
+ * Returns the error that prevents counting these ballots, or undefined.
+ * @param issuedTokens number of members who took a token
+ */
 export function amiss(box: Reached, taken: number): DomainError | undefined {
   const ballots = box.content.tokens.length
   if (ballots > taken) return tooMany(ballots, taken)
-  // None at all is too few as well when some have voted: their phones are still to hand them in again.
+  // An empty box is also too few if tokens were issued, because phones may still resubmit their ballots.
   return taken > 0 && !canBeCounted(box) ? tooFew(ballots) : undefined
 }
 
-/** All that can be refused is refused before any sum leaves the box: what is written down once must not be written down again with one ballot more. */
+/**
+ * Validates the count, then closes the box and returns its totals. All checks come first, so that totals are never written twice with one
+ * ballot's difference.
+ */
 async function emptyBox(
   ctx: Context,
   keeper: Keeper,
@@ -175,7 +185,7 @@ async function emptyBox(
   return { ballots, votes: closeBox(keeper, review, box) }
 }
 
-/** Nobody gets a second token from the platform, so somebody has changed the box or the list of those who took one. */
+/** Error for more ballots than tokens. The platform issues one token per member, so the box or the voter list was tampered with. */
 const tooMany = (ballots: number, taken: number) =>
   new DomainError('BALLOTS_FORGED', {
     sentence: {

@@ -1,4 +1,4 @@
-/** A review and those who are reviewed, as they are stored, and sums of votes. */
+/** Loads stored reviews and their members, and adds up votes. */
 import type { z } from 'zod'
 import type { grades, preparations, Tally } from '#contract/party-life/reviews'
 import { byName } from '#modules/directory/areas'
@@ -19,7 +19,7 @@ export interface Stored {
   gatheringId: string | null
   preparation: Partial<Record<Step, { doneOn: string | null; note: string }>>
   people: number
-  /** Ballots from phones that were counted; 0 until then. */
+  /** Number of counted phone ballots. 0 before the count. */
   ballots: number
   massVoters: number
   overReason: string
@@ -67,19 +67,22 @@ export async function peopleOf(ctx: Context, review: Pick<Stored, 'county' | 'or
   return rows.toSorted((a, b) => Number(a.probationary) - Number(b.probationary) || byName(a, b))
 }
 
-/** One who is reviewed, optionally locked for a change. @throws DomainError NOT_FOUND */
+/**
+ * Loads a reviewed member, and optionally locks the row.
+ * @throws DomainError NOT_FOUND
+ */
 export function personOf(ctx: Context, review: Stored, memberId: string, lock = false): Promise<StoredPerson> {
   return ctx.get(sql<StoredPerson>`
     select ${personColumns} from reviews.person where ${ofReview(review)} and member_id = ${memberId} ${lock ? sql`for update` : sql``}`)
 }
 
-/** After the ratings without a single ballot from a phone: whoever had cast one votes on paper. */
+/** Returns whether the ratings closed without any counted phone ballot. Members who cast one must then vote on paper. */
 export const areDestroyed = ({ state, ballots }: Pick<Stored, 'state' | 'ballots'>): boolean => state === 'OPINION' && ballots === 0
 
 export const noVotes = (): Votes => ({ EXCELLENT: 0, QUALIFIED: 0, BASICALLY_QUALIFIED: 0, UNQUALIFIED: 0 })
 export const sumOf = (votes: Votes): number => votes.EXCELLENT + votes.QUALIFIED + votes.BASICALLY_QUALIFIED + votes.UNQUALIFIED
 
-/** Paper and phones together; null until the box was opened, and when there are no votes to show. */
+/** Adds paper and phone votes. Returns null before the count, or if there are no votes. */
 export function peersOf({ paper, phones }: Pick<StoredPerson, 'paper' | 'phones'>): Votes | null {
   if (phones === null) return null
   const [a, b] = [paper ?? noVotes(), phones]

@@ -1,8 +1,6 @@
 /**
- * Given a branch of eleven, its secretary and its recorder: a review from preparation to the letters and a correction after it, the box
- * nobody looks into (more of it in ballotBox.test.ts), promises, talks without content, political birthdays.
- *
- * Seen to fail: with the purpose taken from the contract, with a third rounded up.
+ * Tests a review from preparation to feedback letters and amendment in a branch of eleven, and also pledges, talks and political birthdays.
+ * ballotBox.test.ts covers the ballot box in detail.
  */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -71,7 +69,7 @@ const votes = (excellent: number, qualified: number) => ({
   BASICALLY_QUALIFIED: 0,
   UNQUALIFIED: 0,
 })
-/** Gives everybody else the same grade; null abstains. */
+/** Casts a ballot that gives all other members the same grade. Null abstains. */
 const cast = (n: number, grade: (typeof reviews.grades)[number] | null = 'QUALIFIED', by = member(n)) =>
   vote(
     by,
@@ -82,7 +80,7 @@ const cast = (n: number, grade: (typeof reviews.grades)[number] | null = 'QUALIF
 const rowsOf = (table: string) => testApp.inside((ctx) => ctx.query(sql<Record<string, unknown>>`select * from ${sql.table(table)}`))
 
 describe('a review', () => {
-  test('is begun once, with the roster of the branch, and its preparation is what the rule asks', async () => {
+  test("is created once, with the branch's roster and the preparation steps of the rule", async () => {
     const begun = await recorder.call(reviews.putReview, { params: at({}), body: {} })
     expect(begun).toMatchObject({ state: 'PREPARING', version: 1, ballots: 0, gathering: null })
     expect(begun.people).toHaveLength(11)
@@ -107,7 +105,7 @@ describe('a review', () => {
     })
   })
 
-  test('opens to the members, who are told once; what they write about themselves is sealed', async () => {
+  test('notifies members once when it opens, and encrypts their self-assessments', async () => {
     expect(await recorder.refusal(reviews.openRatings, { params: at({}), body: { version: 2 } })).toMatchObject({ status: 403 })
     const { version } = await see()
     const opened = await secretary.call(reviews.openRatings, { params: at({}), body: { version } })
@@ -131,10 +129,10 @@ describe('a review', () => {
     expect(stored.some(({ sealed }) => sealed?.includes(text))).toBe(false)
   })
 
-  test('takes one ballot of each member, on whatever phone and in whatever post', async () => {
+  test('accepts one ballot per member, across phones and posts', async () => {
     await cast(2, 'EXCELLENT')
     await expect(cast(2, 'UNQUALIFIED')).rejects.toThrow('TOKEN_TAKEN')
-    // Acting as secretary one is still oneself; a blank ballot abstains.
+    // A vote cast in the secretary's post uses the member's only token. This ballot is blank.
     await cast(0, null, secretary)
     await expect(cast(0)).rejects.toThrow('TOKEN_TAKEN')
     const guest = await testApp.signIn('MEMBER', '乙村党支部', { memberId: randomUUID() })
@@ -145,11 +143,11 @@ describe('a review', () => {
     expect((await member(2).call(life.getMyLife)).review).toMatchObject({ cast: true })
   })
 
-  test('counts nothing that would tell who wrote what, then counts once and empties the box', async () => {
+  test('is not counted with too few ballots, and is counted only once when there are enough', async () => {
     const { version } = await see()
     expect(await secretary.refusal(reviews.closeRatings, { params: at({}), body: { version } })).toMatchObject({ code: 'TOO_FEW_BALLOTS' })
     for (const n of [4, 5, 6]) await cast(n)
-    // Seen to fail: the blank ballot was one of the five.
+    // The blank ballot does not count towards the minimum of five.
     expect(await secretary.refusal(reviews.closeRatings, { params: at({}), body: { version } })).toMatchObject({ code: 'TOO_FEW_BALLOTS' })
     await cast(7)
 
@@ -162,7 +160,7 @@ describe('a review', () => {
     expect(await recorder.refusal(reviews.putTallies, { params: at({}), body: { massVoters: 9, rows: tooMany } })).toMatchObject({
       fields: [{ path: 'body.rows.0.paper' }],
     })
-    // Seen to fail: the secretary wrote votes for himself, and added some once he knew those of the phones.
+    // An officer cannot enter their own tally.
     expect(await recorder.refusal(reviews.putTallies, { params: at({}), body: { massVoters: 9, rows } })).toMatchObject({
       code: 'SAME_PERSON',
     })
@@ -175,7 +173,7 @@ describe('a review', () => {
 
     const counted = await secretary.call(reviews.closeRatings, { params: at({}), body: { version: entered.version } })
     expect(counted.state).toBe('OPINION')
-    // Paper 1 + 4, phones: excellent by one, qualified by four, one blank; for each the same, whoever voted.
+    // Paper: 1 excellent, 4 qualified. Phones: 1 excellent, 4 qualified, 1 blank. Totals are the same for voters and non-voters.
     expect(new Set(counted.people.map(({ peers }) => JSON.stringify(peers)))).toEqual(new Set([JSON.stringify(votes(2, 8))]))
     expect(counted).toMatchObject({ tokens: 6, ballots: 6 })
     const later = [{ memberId: id(2), paper: votes(6, 0), masses: votes(2, 7) }]
@@ -186,13 +184,13 @@ describe('a review', () => {
     expect((await see(superior)).people.every(({ peers, masses, paper }) => peers === null && masses === null && paper === null)).toBe(true)
   })
 
-  test('is closed when everybody has grade and opinion, and “优秀” for more than a third is reasoned', async () => {
+  test('closes only when all grades and opinions are written, and needs a reason if over a third are 优秀', async () => {
     const write = async (n: number, grade: (typeof reviews.grades)[number], opinion = '能履行党员义务。') => {
       const version = (await see()).people.find(({ memberId }) => memberId === id(n))?.version ?? 0
       const asked = { params: at({ memberId: id(n) }), body: { grade, opinion, version } }
       return (n === 0 ? recorder : secretary).call(reviews.putOpinion, asked)
     }
-    // Seen to fail as it was: the secretary wrote his own grade.
+    // The secretary cannot write their own grade.
     const own = { params: at({ memberId: id(0) }), body: { grade: 'EXCELLENT' as const, opinion: '优秀。', version: 1 } }
     expect(await secretary.refusal(reviews.putOpinion, own)).toMatchObject({ code: 'SAME_PERSON' })
     await write(5, 'QUALIFIED')
@@ -220,7 +218,7 @@ describe('a review', () => {
     ).toMatchObject({ code: 'WRONG_STATE' })
   })
 
-  test('gives each a letter of their own; papers open to the secretary only with a purpose, which the member sees', async () => {
+  test('gives each member a letter, and the secretary needs an audited purpose to read the documents', async () => {
     const letter = await member(3).call(reviews.getMyLetter, { params: { year } })
     expect(letter).toMatchObject({ grade: 'QUALIFIED', opinion: '能履行党员义务。', amendments: [] })
     expect(letter.peers.zh).toContain('优秀')
@@ -236,7 +234,7 @@ describe('a review', () => {
     expect(looked).toEqual([{ purpose: '打印反馈意见书' }])
   })
 
-  test('is corrected afterwards only in sight: the old stays beside the new', async () => {
+  test('shows both the old and the new value after an amendment', async () => {
     const params = at({ amendmentId: randomUUID() })
     const body = { memberId: id(3), field: 'grade' as const, new: 'EXCELLENT', reason: '漏计了两张票' }
     expect(await secretary.refusal(reviews.amendReview, { params, body: { ...body, new: '很好' } })).toMatchObject({
@@ -253,12 +251,12 @@ describe('a review', () => {
   })
 })
 
-test('a promise is open to the branch, followed, and closed with a sentence; nobody waits for it and nothing counts it', async () => {
+test('a pledge is visible to the branch, can be followed up and closed, and creates no task', async () => {
   const caseId = randomUUID()
   const said = { text: '每月到界碑段巡护两次', dueOn: `${year}-12-31` }
   const body = { procedure: 'promise', version: 1, answers: said }
   const step = (name: string, answers: object) => ({ step: name, answers: { ...answers }, seen: 9 })
-  // Whoever it names, it is one's own.
+  // A member's pledge is always their own, even if the request names another member.
   const forAnother = { ...body, answers: { ...said, member: { memberId: id(4), name: '别人' } } }
   const made = await member(2).call(cases.openMyCase, { params: { caseId }, body: forAnother })
   expect(made).toMatchObject({ state: 'OPEN', waitsFor: [], entries: [{ answers: { ...said, member: { memberId: id(2) } } }] })
@@ -288,7 +286,7 @@ test('a promise is open to the branch, followed, and closed with a sentence; nob
   expect(await stranger.refusal(cases.listCases, { params: inBranch({}), query: { procedure: 'promise' } })).toMatchObject({ status: 404 })
 })
 
-test('the branch writes down what a member without a phone promises', async () => {
+test('the branch can enter a pledge for a member without a phone', async () => {
   const caseId = randomUUID()
   const roster = (await recorder.call(life.getMyLife)).branch
   const answers = { text: '清扫活动室', member: roster.find(({ memberId }) => memberId === id(6)) }
@@ -303,7 +301,7 @@ test('the branch writes down what a member without a phone promises', async () =
   expect(await member(6).call(cases.getMyCase, { params: { caseId } })).toMatchObject({ steps: [{ step: 'follow' }, { step: 'close' }] })
 })
 
-test('of a talk only the day and the pair are kept; what is still asked is told by name', async () => {
+test('a talk stores only the date and the two members, and the list shows which required talks are missing', async () => {
   const talkId = randomUUID()
   const talk = { day: today, memberId: id(1), otherMemberId: id(0) }
   await recorder.call(talks.putTalk, { params: inBranch({ talkId }), body: talk })
@@ -336,7 +334,7 @@ test('of a talk only the day and the pair are kept; what is still asked is told 
   expect((await secretary.call(talks.listTalks, { params: inBranch({}), query: { year } })).items).toHaveLength(1)
 })
 
-test('a political birthday is the day of joining; an oath is noted on a gathering on record', async () => {
+test('a political birthday is the anniversary of joining, and an oath renewal needs a confirmed gathering', async () => {
   // The members of the test joined on 1 July 2005.
   const { birthdays } = await recorder.call(life.getPartyDays, { params: inBranch({}), query: { month: `${year}-07` } })
   expect(birthdays).toHaveLength(11)
@@ -373,7 +371,7 @@ test('a political birthday is the day of joining; an oath is noted on a gatherin
   expect(oaths).toMatchObject([{ title: '主题党日：重温入党誓词', note: '由李阿普领誓' }])
 })
 
-test('grade and letter go along with a member, also when they move a second time', async () => {
+test('a member keeps their grade and letter across two transfers', async () => {
   const hand = async (role: 'COMMITTEE_ADMIN' | 'BRANCH_SECRETARY', name: string) => ({
     who: await testApp.signIn(role, name),
     at: testApp.node(name),

@@ -32,9 +32,9 @@ export const routes = (services: Services): RouteHandler[] => {
   return [...running(services, keeper), ...together(services), ...own(services, keeper, tokens), ...nameless(services, keeper, tokens)]
 }
 
-/** The review, as those who run it do it. */
+/** Routes for the officers who run a review. */
 function running({ secrets }: Services, keeper: Keeper): RouteHandler[] {
-  /** Does a step and answers with the review as it then stands. */
+  /** Waits for a step and returns the updated review. */
   const then = async (ctx: Context, node: Node, year: string, step: Promise<void>) => {
     await step
     return get(ctx, keeper, node, year)
@@ -78,7 +78,7 @@ const together = (services: Services): RouteHandler[] => [
   handle(life.putOath, (ctx, { node, params, body }) => putOath(ctx, node, params.gatheringId, body.note)),
 ]
 
-/** What each does for themselves, in whatever post. */
+/** Routes for the caller's own data, available in any post. */
 function own({ secrets }: Services, keeper: Keeper, tokens: Tokens): RouteHandler[] {
   return [
     handle(life.getMyLife, (ctx) => myLife(ctx, secrets)),
@@ -97,7 +97,7 @@ function own({ secrets }: Services, keeper: Keeper, tokens: Tokens): RouteHandle
         }
         const { seed, review } = await within(taking(false))
         const given = await tokens.evaluate(seed, review, blinded)
-        // Written down only now: what no token can be made of costs nobody their vote.
+        // Record the voter only after the token is made, so that an invalid request does not use up their vote.
         await within(taking(true))
         return given
       },
@@ -116,10 +116,10 @@ function own({ secrets }: Services, keeper: Keeper, tokens: Tokens): RouteHandle
   ]
 }
 
-/** Tokens are made and checked one after the other. */
+/** Concurrency limits for token requests. The worker thread handles one at a time. */
 const arithmetic = { atOnce: 4, mostWaiting: 2000 }
 
-/** What anybody may do who has a token. Nothing here writes an event or an audit row, and nobody may say who they are. */
+/** Anonymous routes for the ballot box. They write no event or audit row, and a ballot that identifies its sender is rejected. */
 function nameless({ hierarchy }: Services, keeper: Keeper, tokens: Tokens): RouteHandler[] {
   const reviewOf = async (ctx: Context, { organisationId, year }: { organisationId: string; year: string }) => {
     const branch = await hierarchy.find(ctx, organisationId)

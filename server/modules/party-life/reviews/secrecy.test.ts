@@ -1,11 +1,11 @@
 /**
- * Whose ballot was which? 125 members of five branches vote as people do: they open the page, write about themselves, take their token and
- * vote at once. Half of each grade, in random order. A thief (server/test/ballotAnonymity.ts) gets the database from the middle and from the end, with what
- * was changed and deleted in it, the write-ahead log, the platform's log at its most talkative, and all keys, and says who gave which grade.
+ * Ballot anonymity test. 125 members of five branches open the page, write a self-assessment, take a token and vote immediately. Half give
+ * each of two grades, in random order. A simulated attacker (server/test/ballotAnonymity.ts) gets copies of the database including changed
+ * and deleted rows, the write-ahead log, the debug log and all keys, and guesses each voter's grade.
  *
- * Chance is 62 of 125, give or take 6; more than 5 times that either way is knowledge (it happens by itself once in a million runs).
- * Seen to fail: while ballots stood in a table, sealed and without a name, the thief was right 200 times of 200 by the transaction that wrote
- * them, 200 by who was missing on them, 200 by their order. With ballots in no table, but without a line for oneself, still 200 by the tallies.
+ * Guessing scores about 62 of 125, with a standard deviation of 6. More than five deviations either way means a leak; by chance that
+ * happens once in a million runs. The test detects encrypted ballots stored in a table (linked by transaction, by order, or by the member
+ * missing from each), and ballots without a row for the voter (linked through the totals).
  */
 import { randomBytes } from 'node:crypto'
 import pg from 'pg'
@@ -32,7 +32,7 @@ const at = (name: string, kind: TestOrganisation['kind'], above: string | null):
 const written: string[] = []
 const copies = [1, 2].map(() => `copy_${randomBytes(6).toString('hex')}`)
 let testApp: TestApp
-/** As long as it is connected the server keeps its log from `since` on. */
+/** While this client is connected, PostgreSQL retains the write-ahead log from `since`. */
 let watcher: pg.Client
 let since: string
 
@@ -54,21 +54,20 @@ afterAll(async () => {
   await testApp.close()
 })
 
-/** In random order. */
 const shuffled = <T>(list: readonly T[]): T[] =>
   list
     .map((one) => [Math.random(), one] as const)
     .sort(([a], [b]) => a - b)
     .map(([, one]) => one)
 
-/** The database as it is now; who was sent away for it is back. */
+/** Copies the database, then waits until the application has reconnected. */
 async function copy(name: string): Promise<string> {
   const url = await copyDatabase(testApp.url, name)
   await expect.poll(async () => (await testApp.app.http.inject('/ready')).statusCode).toBe(200)
   return url
 }
 
-/** A branch whose ratings are open. */
+/** Adds members to a branch and opens its ratings. */
 async function openBranch(name: string) {
   const params = { organisationId: testApp.node(name).id, year }
   const members: Person[] = []
@@ -79,7 +78,7 @@ async function openBranch(name: string) {
   return { params, members, secretary }
 }
 
-test('a thief who holds everything guesses no better than chance', { timeout: 600_000 }, async () => {
+test('an attacker with the database, logs and keys guesses votes no better than chance', { timeout: 600_000 }, async () => {
   const open = await Promise.all(branches.map(openBranch))
   const voters = open.flatMap(({ params, members }) => members.map((member) => ({ member, params })))
   const truth = new Map(shuffled(voters).map(({ member }, n) => [member.memberId, n % 2 === 0 ? 'EXCELLENT' : 'QUALIFIED'] as const))
@@ -112,7 +111,7 @@ test('a thief who holds everything guesses no better than chance', { timeout: 60
     accomplices: new Map([...truth].slice(0, votes / 5)),
   })
   expect(opened, 'the thief opens what everybody wrote about themselves').toBeGreaterThanOrEqual(votes)
-  // Whoever a way of guessing says nothing of is decided by a coin.
+  // If a method has no guess for a voter, toss a coin.
   const coin = () => (Math.random() < 0.5 ? 'EXCELLENT' : 'QUALIFIED')
   const right = [...guesses].map(([way, said]) => ({
     way,

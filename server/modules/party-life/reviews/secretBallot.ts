@@ -1,4 +1,6 @@
-/** The secret ballot for later modules. They say who may vote; tokens, box and count are those of a review (docs/adr/0018-ballots.md). */
+/**
+ * Secret ballots for other modules. The caller decides who may vote. Tokens, box and count work as in a review (docs/adr/0018-ballots.md).
+ */
 import { type Context, type Services, sql, type RunInTransaction } from '#platform'
 import { canBeCounted, closeBox, destroyBox, findBox, noteVoter, reachBox, seedOf, setUpBox } from './ballotBox.ts'
 import { Keeper } from './ballotStore.ts'
@@ -13,7 +15,7 @@ export interface Box {
   year: string
 }
 
-/** Another one after the box was lost; null while it is nowhere. */
+/** Returns the box's id, which changes if the box is lost. Null while no machine stores it. */
 export const boxIdOf = async (ctx: Context, box: Box): Promise<string | null> =>
   (await ctx.find(sql<{ id: string }>`select id from reviews.box where ${ofReview(box)} and keeper_id is not null`))?.id ?? null
 
@@ -29,15 +31,15 @@ export class Boxes {
     return setUpBox(ctx, this.#keeper, box)
   }
 
-  /** How many ballots are in it; null when another machine keeps it. */
+  /** Returns the number of ballots in the box, or null if another machine stores it. */
   async ballots(ctx: Context, box: Box): Promise<number | null> {
     const found = await ctx.as(ctx.caller, (part) => findBox(part, this.#keeper, box)).catch(elsewhereIsNull)
     return found === null ? null : (found?.content.tokens.length ?? 0)
   }
 
   /**
-   * Gives the caller their one token; the same question again is answered again.
-   * @param voter refuses who may not vote, and says the box; with the id of the box it writes down that they took theirs
+   * Issues the caller's only token. The same blinded request can be retried.
+   * @param voter throws if the caller may not vote, and returns the box. Given a box id, it also records that the token was taken.
    * @throws DomainError TOKEN_TAKEN, NOT_FOUND, BOX_ELSEWHERE
    */
   async giveToken(within: RunInTransaction, blinded: Buffer, voter: (ctx: Context, boxId?: string) => Promise<Box>) {
@@ -55,9 +57,10 @@ export class Boxes {
   }
 
   /**
-   * Closes the box for good and destroys it. Ballots that cannot be counted are refused, or given up when that is asked; good ones never are.
-   * @param check the last chance to refuse, told how many ballots count
-   * @returns votes by person, the best grade first; none of a person whom too few ballots rate
+   * Counts, closes and destroys the box. Uncountable ballots cause an error, unless the caller allows discarding them. Countable ballots
+   * are never discarded.
+   * @param check receives the number of counted ballots, and can throw to abort before the box closes
+   * @returns votes by person, best grade first, without people rated on too few ballots
    * @throws DomainError TOO_FEW_BALLOTS, BALLOTS_FORGED, BOX_ELSEWHERE
    */
   async count(ctx: Context, box: Box, tokens: number, givesUp: boolean, check: (ballots: number) => void) {

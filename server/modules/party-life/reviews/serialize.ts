@@ -1,4 +1,4 @@
-/** Showing a review: those who run it see who and how many, never a text and never a single ballot. */
+/** Serialises reviews for the API. The response has names and totals, but no self-assessment, opinion text or single ballot. */
 import type { z } from 'zod'
 import { preparations, Review } from '#contract/party-life/reviews'
 import { holds } from '#contract/roles'
@@ -13,7 +13,10 @@ import type { State } from './states.ts'
 import { listTalks } from './talks.ts'
 import { countTokens } from './tokens.ts'
 
-/** The whole of it, as the contract promises it. Numbers of votes are for those who run the review. @throws DomainError NOT_FOUND */
+/**
+ * Returns the full review. Only the officers who run it get the vote totals.
+ * @throws DomainError NOT_FOUND
+ */
 export async function get(ctx: Context, keeper: Keeper, branch: Node, year: string): Promise<z.output<typeof Review>> {
   const review = await stored(ctx, branch, year)
   const people = await peopleOf(ctx, review)
@@ -61,7 +64,10 @@ export async function get(ctx: Context, keeper: Keeper, branch: Node, year: stri
   }
 }
 
-/** Where the branch says that all have talked, who has not; whose votes on paper are not entered while those of others are; before the end, what was left out. */
+/**
+ * Lists warnings for officers: missing talks when the talk step is marked done, incomplete paper tallies, and, before closing, missing
+ * self-assessments and preparation steps.
+ */
 async function lackingIn(
   ctx: Context,
   branch: Node,

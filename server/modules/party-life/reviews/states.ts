@@ -1,4 +1,4 @@
-/** What may be done with a review where it stands. Its life is in `contract/steps.ts`. */
+/** Checks which steps a review's state allows. The state machine is in `contract/steps.ts`. */
 import { reviewStates } from '#contract/party-life/reviews'
 import { type ReviewState, type ReviewStep, reviewSteps } from '#contract/steps'
 import { assertState } from '#platform'
@@ -8,5 +8,5 @@ export type State = ReviewState
 
 const life = { record: { zh: '这次评议', en: 'this review' }, states: withinEach(reviewStates.words) }
 
-/** @throws DomainError WRONG_STATE saying in which states it is possible */
+/** @throws DomainError WRONG_STATE with the states in which the step is allowed */
 export const assertMay = (step: ReviewStep, state: State): void => assertState(life, reviewSteps[step], state)

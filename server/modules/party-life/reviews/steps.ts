@@ -1,4 +1,4 @@
-/** What every step of this module does alike. */
+/** Errors shared by the steps of this module. */
 import { validationError } from '#platform'
 
 export const notOnRoster = (path: string) =>

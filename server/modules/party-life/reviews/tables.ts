@@ -7,7 +7,7 @@ export const tables: TableDefinition[] = [
     placement: 'distributed',
     by: 'county',
     values: { state: reviewStates },
-    open: 'the life of an organisation, scoped by path; a member must see that the ratings are open',
+    open: 'organisation data, scoped by path in queries; a member must see that the ratings are open',
   },
   {
     table: 'reviews.person',

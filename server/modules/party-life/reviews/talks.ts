@@ -1,4 +1,4 @@
-/** 谈心谈话: that two people talked, and on which day. What was said is asked by nobody and kept nowhere. */
+/** One-to-one talks (谈心谈话). Only the two members and the date are stored, never the content. */
 import type { z } from 'zod'
 import type { Talk } from '#contract/party-life/talks'
 import { rosterOf } from '#modules/directory/members'
@@ -12,7 +12,7 @@ type Held = z.output<typeof Talk>
 const columns = sql`id, day, member_id, name, other_member_id, other_name`
 const inYear = (year: string) => sql`day between ${`${year}-01-01`} and ${`${year}-12-31`}`
 
-/** The talks of a year, and what the rule still asks, in words. */
+/** Lists a year's talks, and whether each requirement of the rule is met (`asked`). */
 export async function listTalks(ctx: Context, branch: Node, year: string) {
   const [items, members, seats] = await Promise.all([
     ctx.query(sql<Held>`
@@ -34,7 +34,7 @@ export async function listTalks(ctx: Context, branch: Node, year: string) {
   }
 }
 
-/** My talks of this year. */
+/** Lists a member's talks of the current year. */
 export async function myTalks(ctx: Context, branch: Node, memberId: string): Promise<Held[]> {
   return ctx.query(sql<Held>`
     select ${columns} from reviews.talk
@@ -42,7 +42,10 @@ export async function myTalks(ctx: Context, branch: Node, memberId: string): Pro
     order by day desc, id`)
 }
 
-/** Notes a talk; sent twice it is one. @throws DomainError SAME_PERSON, NOT_ON_ROSTER, TIMES_IMPOSSIBLE, ID_TAKEN */
+/**
+ * Records a talk. Idempotent.
+ * @throws DomainError SAME_PERSON, NOT_ON_ROSTER, TIMES_IMPOSSIBLE, ID_TAKEN
+ */
 export async function putTalk(
   ctx: Context,
   branch: Node,
@@ -74,7 +77,7 @@ export async function putTalk(
   return noted
 }
 
-/** Takes a talk away that was noted by mistake; one that is not there is gone already. */
+/** Deletes a talk that was recorded by mistake. Does nothing if it does not exist. */
 export async function removeTalk(ctx: Context, branch: Node, id: string): Promise<void> {
   const rows = await ctx.query(sql`
     delete from reviews.talk where county = ${branch.county} and organisation_id = ${branch.id} and id = ${id} returning id`)

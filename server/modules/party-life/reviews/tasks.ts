@@ -1,4 +1,4 @@
-/** What a review waits for, as 今天 asks it. */
+/** Turns pending review steps into tasks for the Today page (今天). */
 import { fewNames, type Context, type LocalizedText, type Task } from '#platform'
 import { myTurns, type Turn } from './pendingSteps.ts'
 

@@ -1,6 +1,6 @@
 /**
- * Tokens to vote with: the platform signs what a phone has blinded, and cannot tell afterwards which token came of it. A token is good for
- * one review, and the phone checks that it was made with the key that all others have.
+ * Anonymous voting tokens. The server signs a value that the phone has blinded, so it cannot link the token to the request. A token is
+ * valid for one review, and the phone verifies that all voters' tokens use the same key.
  */
 import { timingSafeEqual } from 'node:crypto'
 import { aboutReview, type putBallot } from '#contract/party-life/ballots'
@@ -18,15 +18,15 @@ type Of = Pick<Stored, 'organisationId' | 'year'>
 
 const mostKept = 1000
 
-/** Half of the output proves enough. */
+/** Half of the POPRF output is enough to verify a token. */
 const outputBytes = 32
 
-/** Makes and checks tokens. `seed` is of the box (ballotStore.ts): whoever has it makes tokens, so it never leaves the memory of the machine. */
+/** Issues and verifies tokens. The box's `seed` (ballotStore.ts) can create tokens, so it must never leave the machine's memory. */
 export class Tokens {
   readonly #thread = new WorkerThread<Question, Answer>(new URL('./blindSignature.worker.ts', import.meta.url), 'a token')
   readonly #publicKeys = new Map<string, string>()
 
-  /** The same for everybody, base64url; asked for by each phone and made once. */
+  /** Returns the box's public key, base64url. Cached, because every phone requests it. */
   async publicKey(seed: Buffer): Promise<string> {
     const name = seed.toString('base64')
     const known = this.#publicKeys.get(name)
@@ -54,8 +54,9 @@ export class Tokens {
 }
 
 /**
- * May this member take the one token of a review? Writes it down when told to. The same question again is answered again: the answer may have been lost on the way.
- * @returns what the token is made from
+ * Checks that a member may take their only token for a review, and stores that if `record` is set. The same blinded request can be retried,
+ * because the response may have been lost.
+ * @returns the seed and review needed to make the token
  * @throws DomainError NOT_FOUND, WRONG_STATE, NOT_ON_ROSTER, TOKEN_TAKEN, BOX_ELSEWHERE
  */
 export async function takeToken(
@@ -84,7 +85,7 @@ export async function takeToken(
   return { seed: seedOf(box), review }
 }
 
-/** How many have taken theirs. */
+/** Counts the members who have taken a token. */
 export async function countTokens(ctx: Context, review: Pick<Stored, 'county' | 'organisationId' | 'year'>): Promise<number> {
   return (await ctx.get(sql<{ tokens: number }>`select count(*)::int as tokens from reviews.voter where ${ofReview(review)}`)).tokens
 }

@@ -1,4 +1,4 @@
-/** Whom a pack is offered to: how many branches and members stand below the publisher today. Never who opened it. */
+/** Counts a pack's audience: the branches and members currently below the publisher. Reads of a pack are not tracked. */
 import { talliesOf } from '#modules/directory/members'
 import { branchesOf, livingWithin } from '#modules/directory/organisations'
 import { type Context, type Node, sql } from '#platform'

@@ -1,4 +1,4 @@
-/** Collective study: what is studied at a gathering and how long. What counts follows when the gathering is confirmed. */
+/** Collective study: the topics and minutes planned for a gathering. They are credited when the gathering is confirmed. */
 import type { z } from 'zod'
 import type { BodyOf } from '#contract/operation'
 import { holds } from '#contract/roles'
@@ -19,7 +19,10 @@ interface Stored {
 
 const isConfirmed = (state: Standing['state']) => state === 'CONFIRMED' || state === 'ARCHIVED'
 
-/** Secretary and recorder until the gathering is confirmed, then the secretary alone; never when it was called off. */
+/**
+ * Returns whether the caller can edit the plan: secretary or recorder before confirmation, only the secretary afterwards, and no one after
+ * cancellation.
+ */
 function mayChange({ caller: { post } }: Context, node: Node, state: Standing['state']): boolean {
   const needed = isConfirmed(state) ? 'amend:gathering' : 'write:gathering'
   return post !== null && state !== 'CANCELLED' && holds(post.role, needed, post.node.id === node.id)
@@ -48,7 +51,7 @@ export async function planOf(ctx: Context, node: Node, gatheringId: string): Pro
 }
 
 /**
- * Says what is studied. Packs are called as they are called today. The same request twice is the same plan once.
+ * Sets a gathering's study plan. Items that refer to a pack get its current title. Idempotent.
  * @throws DomainError NOT_FOUND, WRONG_STATE, STALE_VERSION, TIMES_IMPOSSIBLE, INVALID
  */
 export async function setPlan(ctx: Context, node: Node, gatheringId: string, input: BodyOf<typeof putStudyPlan>): Promise<Plan> {
@@ -72,7 +75,7 @@ export async function setPlan(ctx: Context, node: Node, gatheringId: string, inp
   return shown(ctx, node, gatheringId, standing, { ...plan, version: input.version + 1 })
 }
 
-/** In a fixed order; jsonb does not keep the order of its keys. */
+/** Returns the fields in a fixed order for comparison, because jsonb does not preserve key order. */
 const contentOf = (items: Items) => items.map(({ id, packId, title, minutes, form }) => [id, packId, title, minutes, form])
 
 function titleOf({ packId, title }: Items[number], place: number, titles: ReadonlyMap<string, string>): string {

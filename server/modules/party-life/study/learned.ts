@@ -1,4 +1,6 @@
-/** What each person present at a confirmed gathering has learned there: computed from the plan and the roll, never entered. */
+/**
+ * Study minutes credited to each attendee of a confirmed gathering. They are calculated from the study plan and attendance, never entered.
+ */
 import { attendedOf } from '#modules/party-life/meetings'
 import { followMove } from '#modules/directory/organisations'
 import { type Context, insert, type Projection, sql } from '#platform'
@@ -9,7 +11,7 @@ interface Planned {
   items: { minutes: number; form: string }[]
 }
 
-/** Computes these gatherings of one county again. */
+/** Recomputes the credits of these gatherings in one county. */
 export async function recount(ctx: Context, county: string, ids: readonly string[]): Promise<void> {
   if (ids.length === 0) return
   const planned = await ctx.query(sql<Planned>`
@@ -27,10 +29,10 @@ export async function recount(ctx: Context, county: string, ids: readonly string
   if (rows.length > 0) await ctx.query(insert('study.learned', rows))
 }
 
-/** Gatherings computed together when everything is. */
+/** Number of gatherings per batch in a full recomputation. */
 const atOnce = 500
 
-/** Computes everything again. */
+/** Recomputes the credits of all gatherings. */
 export async function recountAll(ctx: Context): Promise<void> {
   const planned = await ctx.query(
     sql<{ county: string; id: string }>`select county, gathering_id as id from study.collective order by county, gathering_id`,

@@ -1,4 +1,4 @@
-/** One learning ledger per member, computed: which gathering or class, what, how long, and what the year still asks for. */
+/** Calculates a member's yearly study ledger: gatherings and classes, their topics and minutes, and the hours still required. */
 import type { z } from 'zod'
 import type { ReturnsOf } from '#contract/operation'
 import type { LearnedRow, Ledger, listLedgers } from '#contract/party-life/study'
@@ -24,7 +24,7 @@ const within = (year: string) => sql`l.held_on between ${`${year}-01-01`} and ${
 
 export const yearOf = (ctx: Context, year: string | undefined): string => year ?? dayOf(ctx.now).slice(0, 4)
 
-/** Who led the branch on the last day of the year that is over, or leads it today. */
+/** Returns the ids of the branch's seat holders at the end of a past year, or today for the current year. */
 async function leadersOf(ctx: Context, organisationId: string, year: string): Promise<Set<string>> {
   const today = dayOf(ctx.now)
   const last = `${year}-12-31`
@@ -32,10 +32,10 @@ async function leadersOf(ctx: Context, organisationId: string, year: string): Pr
   return new Set(term?.seats.map(({ memberId }) => memberId) ?? [])
 }
 
-/** Where the caller's membership is, whatever post they act in. */
+/** Returns the caller's home branch, whichever post they act in. */
 export const homeOf = (ctx: Context): Node | undefined => ctx.account.posts.find(({ role }) => role === 'MEMBER')?.node
 
-/** The caller's own ledger of a year, the latest first. Somebody who is no member has an empty one. */
+/** Returns the caller's ledger for a year, latest first. Empty if the caller is not a member. */
 export async function myLedger(ctx: Context, services: Pick<Services, 'secrets'>, year: string): Promise<z.output<typeof Ledger>> {
   const memberId = ctx.account.subjectId
   const home = homeOf(ctx)
@@ -76,7 +76,7 @@ async function described(ctx: Context, rows: readonly Row[]): Promise<z.output<t
   }))
 }
 
-/** Collective study of everybody on the roster of the branch, in the roster's order. What they read alone is in no ledger. */
+/** Summarises each branch member's ledger, in roster order. Self-study is not tracked. */
 export async function ledgersOf(
   ctx: Context,
   services: Pick<Services, 'secrets'>,

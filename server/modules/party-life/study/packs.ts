@@ -1,4 +1,4 @@
-/** Packs: published by a committee, offered to everything below it. */
+/** Study packs. A committee publishes a pack, and all organisations below it can read it. */
 import type { z } from 'zod'
 import type { BodyOf, QueryOf } from '#contract/operation'
 import { holds } from '#contract/roles'
@@ -40,10 +40,10 @@ async function shown(ctx: Context, rows: readonly Stored[]): Promise<z.output<ty
   }))
 }
 
-/** SQL: offered on this day? */
+/** SQL condition: the pack is neither withdrawn nor expired today. */
 const isOffered = (ctx: Context) => sql<boolean>`p.withdrawn_at is null and (p.expires_on is null or p.expires_on >= ${dayOf(ctx.now)})`
 
-/** Where the caller stands, if they act in a post that reads records of the field. */
+/** Returns the organisation of the caller's post, if that post can read gatherings. */
 const standsAt = (ctx: Context): Node | undefined =>
   ctx.caller.post !== null && holds(ctx.caller.post.role, 'read:gathering') ? ctx.caller.post.node : undefined
 
@@ -57,7 +57,7 @@ async function listWhere(ctx: Context, where: RawBuilder<unknown>, { cursor, lim
   return { items: (await shown(ctx, items)).map(({ parts: _parts, ...row }) => row), next }
 }
 
-/** What is offered to where the caller stands: published there or above. */
+/** Lists the current packs published by the caller's organisation or its superiors. */
 export async function listOffered(ctx: Context, query: QueryOf<typeof listPacks>) {
   const node = standsAt(ctx)
   if (node === undefined) return { items: [], next: null }
@@ -71,7 +71,10 @@ async function byThoseAbove(ctx: Context, node: Node): Promise<RawBuilder<unknow
     and p.organisation_id = any(${publishers.map(({ id }) => id)}::uuid[])`
 }
 
-/** A pack the caller may read: offered to where they stand, or published within what they look after. @throws DomainError NOT_FOUND */
+/**
+ * Loads a pack that is offered to the caller's organisation or, for a publisher, was published within their scope.
+ * @throws DomainError NOT_FOUND
+ */
 async function readable(ctx: Context, id: string): Promise<Stored> {
   const node = standsAt(ctx)
   if (node === undefined) throw new DomainError('NOT_FOUND')
@@ -98,7 +101,7 @@ export async function fileOfPart(ctx: Context, packId: string, partId: string): 
   return fileId
 }
 
-/** Titles of packs by id, for those the caller may be offered. */
+/** Returns titles by pack id, for packs published by this organisation or its superiors. */
 export async function titlesOf(ctx: Context, node: Node, ids: readonly string[]): Promise<Map<string, string>> {
   if (ids.length === 0) return new Map()
   const rows = await ctx.query(sql<{ id: string; title: string }>`
@@ -114,7 +117,8 @@ const ownPack = (ctx: Context, node: Node, id: string) =>
     select ${columns}, p.content_hash from study.pack p where p.county = ${node.county} and p.id = ${id} for update`)
 
 /**
- * A pack is found by its id alone, wherever it was published. The lock keeps two counties from using one at the same moment; the look-up begins after it is held.
+ * Checks that no other county uses this id, because packs are looked up by id alone. The lookup runs after the lock is acquired, so two
+ * counties cannot take the same id concurrently.
  * @throws DomainError ID_TAKEN
  */
 async function refuseTaken(ctx: Context, county: string, id: string): Promise<void> {
@@ -126,7 +130,7 @@ async function refuseTaken(ctx: Context, county: string, id: string): Promise<vo
 }
 
 /**
- * Publishes a pack, or changes it. The same request twice is the same pack once.
+ * Publishes or updates a pack. Idempotent.
  * @throws DomainError ID_TAKEN, STALE_VERSION, NOT_FOUND, WRONG_STATE, INVALID
  */
 export async function publish(ctx: Context, node: Node, id: string, input: PackInput): Promise<z.output<typeof Pack>> {
@@ -150,7 +154,10 @@ const withdrawnAlready = () =>
     'This pack has been withdrawn and cannot be changed; publish a new one.',
   )
 
-/** Offers it to nobody any more; phones delete it at the next contact. Twice is once. @throws DomainError NOT_FOUND */
+/**
+ * Withdraws a pack. Phones delete it at their next sync. Idempotent.
+ * @throws DomainError NOT_FOUND
+ */
 export async function withdraw(ctx: Context, node: Node, id: string, reason: string): Promise<z.output<typeof Pack>> {
   const before = await ownPack(ctx, node, id)
   if (before?.organisationId !== node.id) throw new DomainError('NOT_FOUND')

@@ -1,4 +1,4 @@
-/** Parts of a pack: an article brings its text, everything else a file that was sent before and is of the right type. */
+/** Validates the parts of a pack. An article has text; every other part needs an uploaded file of the matching media type. */
 import type { z } from 'zod'
 import type { Part, PartInput } from '#contract/party-life/study'
 import { type Context, DomainError, sql } from '#platform'
@@ -13,7 +13,7 @@ interface Sent {
   sha256: string
 }
 
-/** Which files may stand for which kind. */
+/** Accepted media types for each kind of part. */
 const mediaOf: Record<Exclude<Kept['kind'], 'ARTICLE'>, { fits(mediaType: string): boolean; zh: string; en: string }> = {
   AUDIO: { fits: (type) => type.startsWith('audio/'), zh: '音频（MP3、M4A、WAV）', en: 'a sound file (MP3, M4A, WAV)' },
   VIDEO: { fits: (type) => type.startsWith('video/'), zh: '视频（MP4、WebM）', en: 'a video (MP4, WebM)' },
@@ -24,8 +24,8 @@ const wrong = (place: number, name: string, zh: string, en: string) =>
   new DomainError('INVALID', { fields: [{ path: `body.parts.${place}.${name}`, message: `${zh} / ${en}` }] })
 
 /**
- * The parts as they are kept. A file must have been sent by the caller, or be in the pack already.
- * @throws DomainError INVALID naming the part
+ * Validates the parts and returns them in stored form. Each file must have been uploaded by the caller or be in the pack already.
+ * @throws DomainError INVALID with the path of the part
  */
 export async function partsFrom(ctx: Context, inputs: readonly Input[], before: readonly Kept[]): Promise<Kept[]> {
   const known = before.flatMap(({ fileId }) => fileId ?? [])

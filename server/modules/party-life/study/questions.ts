@@ -1,4 +1,4 @@
-/** Questions of a member to the branch: read by its secretary and recorder and by whoever asked, nobody else. */
+/** Questions from a member to the branch. Only the author, the secretary and the recorder can read them. */
 import type { z } from 'zod'
 import type { BodyOf, QueryOf } from '#contract/operation'
 import type { askQuestion, listQuestions, Question } from '#contract/party-life/study'
@@ -27,12 +27,15 @@ const find = (ctx: Context, node: Node, id: string) =>
     select ${columns}, q.organisation_id, q.member_id from study.question q
     where q.county = ${node.county} and q.id = ${id}`)
 
-/** Without what only this module knows. */
+/** Removes the internal fields. */
 function present({ organisationId: _organisation, memberId: _member, ...question }: Stored): Shown {
   return question
 }
 
-/** Asks the branch. The same request twice is one question. @throws DomainError ID_TAKEN, NOT_FOUND */
+/**
+ * Stores a question and notifies the branch's officers. Idempotent.
+ * @throws DomainError ID_TAKEN, NOT_FOUND
+ */
 export async function ask(ctx: Context, node: Node, id: string, input: BodyOf<typeof askQuestion>): Promise<Shown> {
   const memberId = ctx.account.subjectId
   if (memberId === null) throw new DomainError('NOT_FOUND')
@@ -56,7 +59,10 @@ export async function ask(ctx: Context, node: Node, id: string, input: BodyOf<ty
   return asked
 }
 
-/** Answers a question; the last answer stands. @throws DomainError NOT_FOUND */
+/**
+ * Answers a question, replacing any earlier answer.
+ * @throws DomainError NOT_FOUND
+ */
 export async function answer(ctx: Context, node: Node, id: string, text: string): Promise<Shown> {
   const before = await find(ctx, node, id)
   if (before?.organisationId !== node.id) throw new DomainError('NOT_FOUND')

@@ -1,4 +1,4 @@
-/** Study: packs reach those below and come down in parts, collective study counts for who was there, nothing else is kept. */
+/** Tests study packs and their downloads, credit for collective study, and members' questions. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { putFile } from '#contract/portal/files'
@@ -50,7 +50,7 @@ async function upload(by = town): Promise<string> {
 const offered = async (to: Person) => (await to.call(study.listPacks, {})).items.map(({ title }) => title)
 
 describe('a pack', () => {
-  test('is offered to everything below the publisher with its size, and to nobody else', async () => {
+  test('reports its size and is offered only to organisations below the publisher', async () => {
     const pack = await publish({ title: '只给甲镇', parts: [article('一二三')] })
     expect(pack).toMatchObject({ bytes: 9, kinds: ['ARTICLE'], organisationName: '甲镇党委' })
     expect(await offered(member)).toContain('只给甲镇')
@@ -60,8 +60,7 @@ describe('a pack', () => {
     expect(await (await testApp.signIn('SYSTEM_ADMIN', '甲镇党委')).call(study.listPacks, {})).toEqual({ items: [], next: null })
   })
 
-  // Was: a town published under the id of a pack of the province, and its members got either.
-  test('of the province is not published over by a town', async () => {
+  test('cannot be published by a town under the id of a provincial pack', async () => {
     const { id: packId } = await publish({ title: '全省学' }, await testApp.signIn('ORG_DEPARTMENT', '省委'), '省委')
     const over = {
       params: { organisationId: testApp.node('甲镇党委').id, packId },
@@ -71,7 +70,7 @@ describe('a pack', () => {
     expect(await member.call(study.getPack, { params: { packId } })).toMatchObject({ title: '全省学' })
   })
 
-  test('sent twice is the same pack once; a change needs the version seen', async () => {
+  test('is published idempotently and can be updated only with the current version', async () => {
     const params = { organisationId: testApp.node('甲镇党委').id, packId: randomUUID() }
     const body = { title: '开好会', minutes: 30, parts: [article()] }
     expect((await town.call(study.putPack, { params, body })).version).toBe(1)
@@ -85,7 +84,7 @@ describe('a pack', () => {
     })
   })
 
-  test('that has expired or was withdrawn is offered no more; its publisher still sees it', async () => {
+  test('is visible only to its publisher after it expires or is withdrawn', async () => {
     const expired = await publish({ title: '过期的', expiresOn: '2020-01-01' })
     const gone = await publish({ title: '撤回的' })
     await town.call(study.withdrawPack, { params: { organisationId: gone.organisationId, packId: gone.id }, body: { reason: '有错字' } })
@@ -97,7 +96,7 @@ describe('a pack', () => {
     expect(reach).toEqual({ branches: 2, members: 5 })
   })
 
-  test('takes only files of its publisher and of the right kind, and says which part is wrong', async () => {
+  test("rejects another user's file, a wrong media type or empty text, and names the part", async () => {
     const fileId = await upload(recorder)
     const wrong = [
       [{ id: randomUUID(), kind: 'AUDIO' as const, title: '别人的', fileId }, 'body.parts.0.fileId'],
@@ -113,7 +112,7 @@ describe('a pack', () => {
     }
   })
 
-  test('comes down in parts, so that a download goes on where it was cut', async () => {
+  test('supports range requests, so that a download can resume', async () => {
     const part = { id: randomUUID(), kind: 'AUDIO' as const, title: '听', fileId: await upload() }
     const pack = await publish({ parts: [part] })
     const fetch = (headers: Record<string, string>) =>
@@ -146,13 +145,13 @@ const item = (minutes: number, form: 'COLLECTIVE' | 'TRAINING' = 'COLLECTIVE') =
 })
 
 describe('collective study', () => {
-  test('counts for each person present once the gathering is confirmed, never for longer than it lasted', async () => {
+  test('is credited to attendees after confirmation, up to the duration of the gathering', async () => {
     const { params, gathering, at } = await beginThemeDay(recorder, branch())
     const plan = await recorder.call(study.putStudyPlan, { params, body: { items: [item(20), item(25)], version: 0 } })
     expect(plan).toMatchObject({ minutes: 45, counted: null, version: 1 })
     await testApp.catchUp()
     expect((await member.call(study.getMyLedger, {})).items).toEqual([])
-    // Three of five are there; the gathering lasts half an hour.
+    // Three of the five members attend, and the gathering lasts half an hour.
     const rows = gathering.roster.map(({ memberId }) => ({
       memberId,
       state: memberIds.indexOf(memberId) < 3 ? ('PRESENT_ONLINE' as const) : ('ABSENT' as const),
@@ -174,14 +173,14 @@ describe('collective study', () => {
     expect(Object.fromEntries(items.map(({ memberId, learning }) => [memberId, learning.tenths]))).toEqual(
       Object.fromEntries(memberIds.map((id, n) => [id, n < 3 ? 5 : 0])),
     )
-    // The order is the roster's, not that of the hours.
+    // The list is in roster order, not ranked by hours.
     const roster = await secretary.call(members.listMembers, { params: branchParams() })
     expect(items.map(({ memberId }) => memberId)).toEqual(roster.items.map(({ id }) => id))
     await rebuild(testApp.app.jobsPool, followGatherings)
     expect((await member.call(study.getMyLedger, {})).items).toEqual(mine.items)
   })
 
-  test('after the confirmation is added by the secretary only, visibly, and counts then', async () => {
+  test('can be added after confirmation only by the secretary, and is marked as added later', async () => {
     const anHourAgo = new Date(Date.now() - 3_600_000).toISOString()
     const params = await holdThemeDay(recorder, secretary, branch(), 0, anHourAgo)
     const before = (await member.call(study.getMyLedger, {})).items.length
@@ -201,7 +200,7 @@ describe('collective study', () => {
     expect(items.find(({ gatheringId }) => gatheringId === params.gatheringId)).toMatchObject({ training: true })
   })
 
-  test('is one’s own: on A4 for its owner, for nobody above the branch', async () => {
+  test('is available to the member as a PDF, and the branch list is closed to superiors, recorders and members', async () => {
     const { status, body } = await member.ask(study.getMyLedgerPaper, {})
     expect(status).toBe(200)
     expect((body as Buffer).subarray(0, 5).toString()).toBe('%PDF-')
@@ -209,7 +208,7 @@ describe('collective study', () => {
       expect((await other.refusal(study.listLedgers, { params: branchParams() })).status).toBe(403)
   })
 
-  test('has a pack only if it is offered to the branch', async () => {
+  test('can refer only to a pack offered to the branch', async () => {
     const { params } = await beginThemeDay(recorder, branch())
     const foreign = await publish({}, await testApp.signIn('COMMITTEE_ADMIN', '乙镇党委'), '乙镇党委')
     const own = await publish({ title: '真名' })
@@ -226,7 +225,7 @@ describe('collective study', () => {
 })
 
 describe('a question', () => {
-  test('goes to the branch, is answered once, and is read by those two sides only', async () => {
+  test('is stored once, answered by the branch, and hidden from other members', async () => {
     const params = { ...branchParams(), questionId: randomUUID() }
     const pack = await publish({ title: '开好会' })
     const body = { packId: pack.id, text: '预备党员能表决吗？' }

@@ -1,4 +1,7 @@
-/** 集中培训: classes that members have attended, read from where their enrolments stand (procedures/learning/enrolment.ts). Nothing is kept beside them. */
+/**
+ * Training classes (集中培训) that members attended. They are read directly from the enrolment cases (procedures/learning/enrolment.ts) and
+ * not stored again.
+ */
 import { saidOfMembers } from '#modules/core/cases'
 import type { Context, Services } from '#platform'
 import { isChosen } from '#procedures'
@@ -6,19 +9,22 @@ import { minutesInYear } from '#rules'
 
 export interface Trained {
   memberId: string
-  /** The enrolment. */
+  /** Id of the enrolment case. */
   caseId: string
   title: string
   firstDay: string
   lastDay: string
-  /** Those that count in the year asked for. */
+  /** Minutes that count in the requested year. */
   minutes: number
   training: true
 }
 
 const attended = { procedure: 'enrolment', states: ['ATTENDED', 'CERTIFIED'] }
 
-/** The latest first. @param at county by whose rules hours are counted */
+/**
+ * Lists the classes that these members attended in a year, latest first.
+ * @param at the county whose rules define the hours
+ */
 export async function trainedOf(
   ctx: Context,
   services: Pick<Services, 'secrets'>,
@@ -27,7 +33,7 @@ export async function trainedOf(
   at: string,
 ): Promise<Trained[]> {
   const found = await saidOfMembers(ctx, services, attended, memberIds)
-  // Whoever was enrolled twice has attended once.
+  // A member who was enrolled twice in a class is counted once.
   const once = new Map<string, Trained>()
   for (const { id: caseId, memberId, said } of found) {
     const {

@@ -1,9 +1,4 @@
-/**
- * Given what one person asks for and another must agree to: whoever asked may take it back, and what they ask for anew in the same matter takes its
- * place.
- *
- * Seen to fail: with two wishes under one document number that both waited.
- */
+/** Two-person approval: the requester can withdraw a request, and a new request on the same subject replaces the pending one. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { decideAgreement, listAgreements, withdrawAgreement } from '#contract/portal/agreements'
@@ -22,7 +17,7 @@ beforeAll(async () => {
 })
 afterAll(() => testApp.close())
 
-/** A document that renames the branch, which takes two people. */
+/** Requests a branch rename, which needs a second approver. */
 const rename = (shortName: string, documentNo = '甲镇党发〔2026〕32号', branch = '甲村党支部') => {
   const change = { kind: 'RENAME' as const, name: `甲镇${shortName}`, shortName }
   const body = { documentNo, decidedOn: '2026-01-05', effectiveOn: '2026-01-05', change }
@@ -35,11 +30,11 @@ const asked = async () => {
   return (await county.call(listNotifications)).items.filter(({ kind }) => kind === 'identity.toAgree')
 }
 
-test('a second document with the same number takes the place of the first, and the first can no longer be agreed to', async () => {
+test('a request with the same document number replaces the first, which can no longer be approved', async () => {
   expect(await rename('茶叶合作社党支部')).toMatchObject({ code: 'AGREEMENT_NEEDED' })
   const [first] = await waiting()
   await rename('茶叶党支部')
-  // Was: both waited, the wrong one on top; the county agreed to it, and the right one could never be done.
+  // If both stayed pending, approving the outdated one would block the correct one.
   expect(await waiting()).toMatchObject([{ about: { zh: expect.stringContaining('茶叶党支部') as string } }])
   expect(await asked()).toHaveLength(1)
   const decision = { params: { agreementId: first?.id ?? '' }, body: { agreed: true } }
@@ -48,7 +43,7 @@ test('a second document with the same number takes the place of the first, and t
   expect(await waiting(), 'another document is another matter').toHaveLength(2)
 })
 
-test('whoever asked takes it back, until somebody has decided', async () => {
+test('the requester can withdraw a request until it is decided', async () => {
   const [first, second] = await waiting()
   const withdraw = (id = '') => ({ params: { agreementId: id } })
   expect(await county.refusal(withdrawAgreement, withdraw(first?.id)), 'not what others asked for').toMatchObject({ code: 'NOT_FOUND' })
@@ -60,7 +55,7 @@ test('whoever asked takes it back, until somebody has decided', async () => {
   expect(await town.refusal(withdrawAgreement, withdraw(second?.id))).toMatchObject({ code: 'NOT_FOUND' })
 })
 
-test('whoever agrees sees that the number was used before; one document may still decide several changes', async () => {
+test('one document may cover several changes, and the approver is warned when its number is reused', async () => {
   const number = '甲镇党发〔2026〕34号'
   await rename('核桃党支部', number)
   await rename('甘蔗党支部', number, '乙村党支部')
@@ -71,6 +66,6 @@ test('whoever agrees sees that the number was used before; one document may stil
     expect(await county.call(decideAgreement, decision)).toMatchObject({ state: 'DONE' })
   }
   await rename('板栗党支部', number)
-  // Was: only whoever asked had read it.
+  // The approver must see the warning too, not only the requester.
   expect(await waiting()).toMatchObject([{ about: { zh: expect.stringContaining(`文号${number}已经用过`) as string } }])
 })

@@ -1,4 +1,4 @@
-/** 双人办理: the other person is told at once, and whoever asked hears what became of it. */
+/** Two-person approval (双人办理): routes, and notifications for approvers and requesters. */
 import type { z } from 'zod'
 import { agenciesAbove } from '#modules/directory/agencies'
 import * as contract from '#contract/portal/agreements'
@@ -24,11 +24,11 @@ import {
 
 type Asked = Parameters<Services['perform']>[3]
 
-/** A wish whose words tell of a record that is read only on record. No notice to whoever may agree repeats them. */
+/** Hooks for an approval request that describes a record whose reads are audited. Notifications to approvers omit the description. */
 export interface WatchedWish {
-  /** Records that the caller reads it. @returns false for somebody who must be kept from it */
+  /** Audits the caller's read. @returns false if the caller must not see the request */
   read(ctx: Context, services: Services, wish: Agreement, asked: Asked): Promise<boolean>
-  /** Where whoever asked goes on once it is agreed. */
+  /** Returns the page where the requester continues after approval. */
   hrefOf(wish: Agreement, asked: Asked): string
 }
 
@@ -45,7 +45,7 @@ async function askedIn(ctx: Context, { secrets }: Services, { county, id }: Agre
 const read = async (ctx: Context, services: Services, wish: Agreement): Promise<boolean> =>
   (await ctx.hooks.find(auditedApprovalsHook, wish.operation)?.read(ctx, services, wish, await askedIn(ctx, services, wish))) ?? true
 
-/** Told once, by whoever comes first. */
+/** Notifies the requester of the decision. Both the route and the projection may call this; only the first call notifies. */
 function tellOutcome(ctx: Context, { id, accountId, about, fetched, reason }: Agreement, agreed: boolean, href = '/agreements') {
   return notifyAll(ctx, [accountId], {
     kind: 'identity.agreement',
@@ -83,7 +83,7 @@ export const agreementRoutes = (services: Services): RouteHandler[] => [
       await tellOutcome(ctx, decided, true, watched.hrefOf(decided, await askedIn(ctx, services, decided)))
     ctx.audit({ operation: contract.decideAgreement.id, county: decided.county, subjectId: decided.nodeId, rows: 1 })
     const [shown] = await present(ctx, [decided])
-    if (shown === undefined) throw new Error('an agreement that is not shown')
+    if (shown === undefined) throw new Error('failed to serialize the approval')
     return shown
   }),
   handle(contract.withdrawAgreement, (ctx, { params }) => done(withdraw(ctx, params.agreementId))),
@@ -99,6 +99,7 @@ const nobody = {
   },
 }
 
+/** Notifies approvers of new requests and requesters of decisions, and retracts notifications that no longer apply. */
 export const tellAgreements: Projection = {
   name: 'identity.tellAgreements',
   listens: ['platform.agreement.'],

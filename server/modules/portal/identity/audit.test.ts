@@ -1,8 +1,4 @@
-/**
- * Given people who did things: what the auditor finds, and that everything in the audit can be read as words.
- *
- * Seen to fail: without the scope of a lower auditor, with a list that is not audited itself, and the words with `papers.bindYearbook` taken away.
- */
+/** Audit log search, scope, export and verification, and that every audit action has a label. */
 import { randomUUID } from 'node:crypto'
 import { mkdtempSync, readFileSync } from 'node:fs'
 import { rm } from 'node:fs/promises'
@@ -33,7 +29,7 @@ const secrets = readSecrets(undefined, folder)
 beforeAll(async () => {
   witness = await openWitness({ folder, host: '127.0.0.1', port: 0 })
   testApp = await createTestApp(undefined, { secrets, witness: new Witness(() => witness, secrets) })
-  // Acts of sixty days, a day apart, each in a transaction of its own.
+  // One entry per day for sixty days, each in its own transaction.
   const writer = clockedClient(testApp.url)
   await writer.connect()
   for (let day = 60; day > 0; day -= 1) {
@@ -62,7 +58,7 @@ afterAll(async () => {
 const find = async (query: QueryIn<typeof audit.listEntries>, who = auditor) => (await who.call(audit.listEntries, { query })).items
 
 describe('the auditor', () => {
-  test('reads who did what, in which post and what for, the newest first', async () => {
+  test('lists entries with actor, action, post and purpose, newest first', async () => {
     const [list, member] = await find({ person: '李阿普' })
     expect(list).toMatchObject({ operation: 'members.listMembers', rows: 2, purpose: null })
     expect(member).toMatchObject({
@@ -78,15 +74,14 @@ describe('the auditor', () => {
     const params = { transaction: member?.transaction ?? '', entryId: member?.id ?? '' }
     const entry = await auditor.call(audit.getEntry, { params })
     expect(entry).toMatchObject({ ...member, county: testApp.node('甲村党支部').county })
-    // Was: who opened the file of one member could not be asked.
+    // Filtering by subject shows who opened one member's record.
     expect((await find({ subject: entry.subjectId ?? '', county: entry.county })).map(({ operation }) => operation)).toContain(
       'members.getMember',
     )
     expect(await find({ subject: entry.accountId ?? '' })).toEqual([])
   })
 
-  // Was: asked for by the name of the member, the answer was “nobody”, while the secretary had opened her file minutes before.
-  test('finds who looked at the record of a member, by her name', async () => {
+  test("finds reads of a member's record by the member's exact name", async () => {
     const seen = await find({ concerned: '张建国' })
     expect(seen.map(({ actorName, operation }) => [actorName, operation])).toContainEqual(['李阿普', 'members.getMember'])
     const [{ transaction, id } = { transaction: '', id: '' }] = seen
@@ -101,12 +96,11 @@ describe('the auditor', () => {
     [{ person: '李阿普', role: 'COMMITTEE_ADMIN' }, []],
     [{ person: '李' }, []],
     [{ kind: 'POSTS' }, []],
-  ])('finds by %j', async (query, found) => {
+  ])('filters by %j', async (query, found) => {
     expect((await find(query)).map(({ operation }) => operation)).toEqual(found)
   })
 
-  // Was: whoever asked beyond their scope, or guessed at somebody's code, left no trace.
-  test('sees what was refused', async () => {
+  test('sees rejected out-of-scope requests and failed sign-ins', async () => {
     const organisationId = testApp.node('乙村党支部').id
     await secretary.refusal(listMembers, { params: { organisationId } })
     expect(await find({ kind: 'REFUSED', person: '李阿普' })).toMatchObject([{ operation: 'members.listMembers', rows: 0 }])
@@ -118,7 +112,7 @@ describe('the auditor', () => {
     ])
   })
 
-  test('finds by days, also where the audit is long', async () => {
+  test('filters by date range', async () => {
     const dayBefore = (days: number) => new Date(Date.now() + 8 * 3_600_000 - days * 86_400_000).toISOString().slice(0, 10)
     const rows = async (query: QueryIn<typeof audit.listEntries>) => (await find({ person: '旧事', ...query })).map((entry) => entry.rows)
     expect(await rows({ from: dayBefore(3) })).toEqual([1, 2, 3])
@@ -128,7 +122,7 @@ describe('the auditor', () => {
     expect(await rows({ from: '2199-01-01' })).toEqual([])
   })
 
-  test('reads page by page, each entry once', async () => {
+  test('gets each entry once when paging, and 400 for an invalid cursor', async () => {
     const seen: string[] = []
     let cursor: string | undefined
     do {
@@ -144,14 +138,14 @@ describe('the auditor', () => {
     }
   })
 
-  test('is in the audit with what was read', async () => {
+  test('is audited when reading the audit log', async () => {
     const [before] = await find({ person: '吴凯' })
     const [after] = await find({ person: '吴凯' })
     expect(after?.id).not.toBe(before?.id)
     expect(after).toMatchObject({ operation: 'audit.listEntries', roleName: { zh: '审计管理员' } })
   })
 
-  test('further down sees what was done in posts there, and nothing else', async () => {
+  test('at county level sees only the actions of posts in that county', async () => {
     const lower = await testApp.signIn('AUDITOR', '甲县委')
     const names = new Set((await find({}, lower)).map(({ actorName }) => actorName))
     expect(names).toContain('李阿普')
@@ -162,8 +156,8 @@ describe('the auditor', () => {
     expect(await lower.refusal(audit.getEntry, { params })).toMatchObject({ status: 404 })
   })
 
-  // Was: whoever could write to the posts moved one, and its acts were gone from the auditor they stood under.
-  test('further down sees what was done there, wherever the post stands now', async () => {
+  // Otherwise moving a post in the database would hide its past actions from the responsible auditor.
+  test('at county level still sees past actions after a post moves to another county', async () => {
     const lower = await testApp.signIn('AUDITOR', '甲县委')
     const postIs = (at: string) =>
       testApp.inside((ctx) => ctx.query(sql`update platform.post set node_id = ${testApp.node(at).id} where id = ${secretary.postId}`))
@@ -175,7 +169,7 @@ describe('the auditor', () => {
     expect(after).toEqual(before)
   })
 
-  test('takes along what was found as Excel, in which no text is a formula', async () => {
+  test('exports results to Excel without turning text into formulas', async () => {
     await testApp.inside((ctx) =>
       ctx.query(sql`
         insert into platform.audit (county, id, operation, actor_name, purpose, row_count)
@@ -197,7 +191,7 @@ describe('the auditor', () => {
   })
 })
 
-test('the auditor has the audit verified, and sees what was found', async () => {
+test('verification reports no findings for an intact log, and reports a changed row', async () => {
   const state = () => auditor.call(audit.getWitness)
   await othersEnded(testApp.url)
   await uploadAudit(testApp.app.jobsPool, new Witness(() => witness, secrets))
@@ -219,7 +213,10 @@ test('the auditor has the audit verified, and sees what was found', async () => 
   expect((await state()).reports[0]).toMatchObject({ findings: [{ what: 'ROW_CHANGED', count: 1, rows }] })
 })
 
-/** Names that are written in the audit, found in the sources: `happened('x.y.z' …`, `audit({ operation: 'x.y' …`, and what helpers put behind `x.${what}`. */
+/**
+ * Scans the source for audit action names: `happened('x.y.z' …`, `audit({ operation: 'x.y' …`, and suffixes that helpers append to a
+ * prefix.
+ */
 function writtenActs(): string[] {
   const projectRoot = fileURLToPath(new URL('../../../..', import.meta.url))
   const files = filesBelow(projectRoot, 'server/modules').filter((path) => !path.endsWith('.test.ts'))
@@ -241,20 +238,20 @@ function writtenActs(): string[] {
 const moduleOf = (path: string) => path.split('/').slice(0, 4).join('/')
 const helperAround = (text: string, index: number) => [...text.slice(0, index).matchAll(/function (\w+)\(/g)].at(-1)?.[1] ?? ''
 
-/** The names with which a helper is called in its module: the first text, and both when one of two is chosen. */
+/** Yields the first string argument of each call to a helper in its module; for a ternary, both strings. */
 function* handedTo(helper: string, module: string, texts: ReadonlyMap<string, string>): Generator<string> {
   for (const [path, text] of texts) {
     if (moduleOf(path) !== module) continue
     for (const [, chosen = '', rest = ''] of text.matchAll(new RegExp(`\\b${helper}\\(ctx, [^'()]*((?:'[\\w.]+'(?: : )?)+)(.*)`, 'g'))) {
-      // Some name the operation themselves.
+      // Skip calls that pass the full operation name.
       if (/'\w+\.\w+'\)/.test(rest)) continue
       for (const [, what = ''] of chosen.matchAll(/'([\w.]+)'/g)) yield what
     }
   }
 }
 
-test('everything that is written in the audit has words', async () => {
-  // It brings the words of its own acts.
+test('every audit action in the source has a label', async () => {
+  // Loading the intranet registers the labels of its actions.
   await loadZone('intranet')
   const written = writtenActs()
   expect(written).toEqual(

@@ -1,4 +1,4 @@
-/** The audit for the auditor: found by who, what, when and in which post, said in the field's words. Reading it is audited too. */
+/** Audit log search by actor, action, date and post. Reading the log is itself audited. */
 import type { z } from 'zod'
 import * as contract from '#contract/portal/audit'
 import type { QueryOf } from '#contract/operation'
@@ -40,12 +40,12 @@ const columns = sql`
   a.id, a.transaction::text as transaction, a.at, a.operation, a.actor_name, a.account_id, a.post_role as role,
   coalesce(a.post_node_id, p.node_id) as "nodeId", a.purpose, a.row_count as rows`
 
-/** A row is written right before its commit, but its transaction got its number when it began to write. */
+/** Allowed gap between a transaction's id (assigned at its first write) and its audit row (written just before commit). */
 const longestSeconds = 600
 
 /**
- * SQL: the number of the first transaction that wrote at this moment or later, give or take `longestSeconds`. Halves the numbers until one is left,
- * along the order in which the rows stand anyway: an index of moments would cost every write.
+ * SQL: the id of the first transaction that wrote at or after `moment`, accurate to `longestSeconds`. Uses a binary search over transaction
+ * ids, because an index on the timestamp would slow down every write.
  */
 const transactionAt = (moment: RawBuilder<unknown>) => sql`(
   with recursive halves (low, high) as (
@@ -60,7 +60,7 @@ const transactionAt = (moment: RawBuilder<unknown>) => sql`(
 
 const startOf = (day: string) => sql`(${day}::date::timestamp at time zone 'Asia/Shanghai')`
 
-/** SQL: was it done with the record of somebody of this name? By county, since the index of subjects begins with it. */
+/** SQL: the entry's subject is a member with this name, or their account. Includes the county, the first column of the subject index. */
 async function concerns(ctx: Context, name: string): Promise<RawBuilder<unknown>> {
   const members = await membersCalled(ctx, ctx.scope, name)
   const accounts = await accountsOf(
@@ -71,11 +71,11 @@ async function concerns(ctx: Context, name: string): Promise<RawBuilder<unknown>
   return sql`a.county = any(${[...new Set(members.map(({ county }) => county))]}::text[]) and a.subject_id = any(${subjects}::uuid[])`
 }
 
-/** SQL: what the filters ask for, among what this auditor may see. */
+/** SQL: the entry matches the filters and is in the auditor's scope. */
 async function matches(ctx: Context, node: Node, filters: Filters): Promise<RawBuilder<unknown>> {
   const { person, concerned, operation, kind, role, from, until, purpose, subject, county, members } = filters
   const conditions = [sql`true`]
-  // At the top also what nobody did in a post: the system itself, and people signing in.
+  // The top-level auditor has no scope filter, and so also sees entries without a post: system actions and sign-ins.
   if (node.parentId !== null) {
     const below = everBelow(node.id)
     conditions.push(sql`(a.post_node_id in (${below})
@@ -90,7 +90,7 @@ async function matches(ctx: Context, node: Node, filters: Filters): Promise<RawB
   if (role !== undefined) conditions.push(sql`a.post_role = ${role}`)
   if (purpose !== undefined && purpose.trim() !== '')
     conditions.push(sql`a.purpose ilike ${`%${purpose.trim().replaceAll(/[%_\\]/g, String.raw`\$&`)}%`}`)
-  // By county, since the index of subjects begins with it.
+  // The county is the first column of the subject index.
   if (subject !== undefined) conditions.push(sql`a.subject_id = ${subject}`)
   if (county !== undefined) conditions.push(sql`a.county = ${county}`)
   if (from !== undefined) {
@@ -104,7 +104,10 @@ async function matches(ctx: Context, node: Node, filters: Filters): Promise<RawB
   return sql.join(conditions, sql` and `)
 }
 
-/** SQL: does it come after the last page, whose mark is `transaction~id`? @throws DomainError INVALID */
+/**
+ * SQL: the entry comes after the cursor, whose format is `transaction~id`.
+ * @throws DomainError INVALID
+ */
 function comesAfter(cursor: string | undefined): RawBuilder<unknown> {
   if (cursor === undefined) return sql`true`
   const [transaction = '', id] = cursor.split('~')
@@ -127,7 +130,7 @@ async function present(ctx: Context, rows: readonly Stored[]): Promise<Entry[]> 
   }))
 }
 
-/** A page of the audit, newest first. */
+/** Lists one page of audit entries, newest first. */
 export async function list(ctx: Context, node: Node, { cursor, limit, ...filters }: QueryOf<typeof contract.listEntries>) {
   const rows = await find(ctx, sql`${await matches(ctx, node, filters)} and ${comesAfter(cursor)}`, limit + 1)
   const { items, next } = pageBy(rows, limit, (last) => `${last.transaction}~${last.id}`)
@@ -152,7 +155,10 @@ const tooMany = () =>
 
 const isTransaction = (text: string): boolean => /^\d{1,19}$/.test(text)
 
-/** One entry in full. @throws DomainError NOT_FOUND, INVALID */
+/**
+ * Returns one entry with its subject and post details.
+ * @throws DomainError NOT_FOUND, INVALID
+ */
 export async function get(ctx: Context, node: Node, transaction: string, id: string) {
   if (!isTransaction(transaction))
     throw validationError('INVALID', 'path.transaction', '需要记录里的事务编号。', 'Give the transaction of the entry.')

@@ -1,4 +1,4 @@
-/** The auditor's operations. */
+/** Routes for searching, exporting and verifying the audit log. */
 import * as contract from '#contract/portal/audit'
 import { domainError, handle, type RouteHandler, handleInSteps, type Services, WitnessError } from '#platform'
 import { type Column, excel, fileName, workbook } from '#modules/portal/papers'
@@ -45,7 +45,7 @@ export function auditRoutes({ audit }: Services): RouteHandler[] {
       if (audit === undefined) return { ...nothing, state: 'NONE' as const }
       try {
         const { end, reports } = await audit.look()
-        // What an earlier version kept may say something else.
+        // Skip reports that an earlier version stored in a different format.
         const known = reports.flatMap((report) => contract.AuditReport.safeParse(report).data ?? [])
         return { ...nothing, state: 'HERE' as const, end, reports: known }
       } catch (error) {

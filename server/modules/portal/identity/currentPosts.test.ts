@@ -1,9 +1,4 @@
-/**
- * Given people with posts: who sees them, who ends them, and what takes two people.
- *
- * Seen to fail: with a post given again under the id of one that had ended, or in another role, to which nobody else had to agree; with one of the 三员
- * whom one person alone ended by a last day in the past; and with the typed name shown to the second person, whoever the number belonged to.
- */
+/** Listing, granting and ending posts, including attempts to avoid two-person approval by reusing a post id or backdating its end. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { decideAgreement, listAgreements } from '#contract/portal/agreements'
@@ -42,11 +37,11 @@ const body = (phone: string, role: Role, more: { name?: string; until?: string }
   until: more.until ?? null,
 })
 
-/** Does the post still open the organisation it is held at? */
+/** Checks whether the user's post still gives access to the organisation. */
 const isHeld = async (person: Person, name: string) =>
   (await person.ask(getOrganisation, { params: { organisationId: testApp.node(name).id } })).status === 200
 
-/** What somebody is told, also without any post. */
+/** Lists a user's notifications, even if they have no post. */
 async function toldTo({ headers }: Person): Promise<{ title: string; body: string }[]> {
   const { 'x-post': _post, ...rest } = headers
   const answer = await testApp.app.http.inject({ url: `/api${listNotifications.path}`, headers: rest })
@@ -56,7 +51,7 @@ async function toldTo({ headers }: Person): Promise<{ title: string; body: strin
   }))
 }
 
-test('a place lists who holds which post there, offices before members, page by page', async () => {
+test("lists an organisation's posts in pages, officers before members", async () => {
   for (const role of ['MEMBER', 'RECORDER', 'MEMBER', 'GUEST', 'BRANCH_SECRETARY'] as const) await testApp.signIn(role, '丙村党支部')
   const above = await testApp.signIn('COMMITTEE_ADMIN', '乙镇党委')
   const params = { organisationId: testApp.node('丙村党支部').id }
@@ -74,7 +69,7 @@ test('a place lists who holds which post there, offices before members, page by 
 })
 
 describe('ending a post', () => {
-  test('a town ends the post of a branch secretary; their next request no longer has it, and they are told', async () => {
+  test("when a township ends a secretary's post, access stops at once and the secretary is notified", async () => {
     const secretary = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部')
     expect(await isHeld(secretary, '甲村党支部')).toBe(true)
     await town.call(endPost, at('甲村党支部', secretary.postId))
@@ -85,7 +80,7 @@ describe('ending a post', () => {
     expect(await town.refusal(endPost, at('甲村党支部', secretary.postId))).toMatchObject({ status: 404 })
   })
 
-  test('a secretary ends who helps at the own branch, but neither an equal nor what a member may read', async () => {
+  test("a secretary can end a recorder's post, but not another secretary's or a member's", async () => {
     const [secretary, equal] = [
       await testApp.signIn('BRANCH_SECRETARY', '乙村党支部'),
       await testApp.signIn('BRANCH_SECRETARY', '乙村党支部'),
@@ -100,7 +95,7 @@ describe('ending a post', () => {
     expect(await secretary.refusal(endPost, at('甲镇党委', town.postId))).toMatchObject({ status: 404 })
   })
 
-  test('a post of the 三员 is ended by a security administrator and a second person, who is not its holder', async () => {
+  test('ending a 三员 post needs a security administrator and an approver who is not the holder', async () => {
     const auditor = await testApp.signIn('AUDITOR', '甲县委', { name: '吴凯' })
     const holds = async () => (await auditor.ask(listEntries)).status === 200
     const asked = at('甲县委', auditor.postId)
@@ -121,15 +116,15 @@ describe('ending a post', () => {
     expect(await isAsked()).toBe(true)
     await department.call(decideAgreement, { params: { agreementId: waits?.id ?? '' }, body: { agreed: true } })
     expect(await holds()).toBe(false)
-    // Seen to fail: whoever agreed saw no result, and was asked for ever.
+    // The approver sees the result, and the request notification is retracted.
     expect((await department.call(listAgreements)).decided[0]).toMatchObject({ id: waits?.id, state: 'DONE' })
     expect(await isAsked()).toBe(false)
     expect(await toldTo(auditor)).toEqual([{ title: '您不再担任甲县委的审计管理员', body: expect.stringContaining('孙静') as string }])
   })
 })
 
-describe('a post given again under its id', () => {
-  test('is not a way round the second person: neither in a role with reach, nor after it has ended', async () => {
+describe('granting a post again', () => {
+  test('reusing the id for a higher role, or after the post ended, does not avoid approval', async () => {
     const [phone, asked] = [number(), at('甲村党支部')]
     await guard.call(grantPost, { ...asked, body: body(phone, 'RECORDER') })
     expect(await guard.refusal(grantPost, { ...asked, body: body(phone, 'ORG_DEPARTMENT') })).toMatchObject({ code: 'ID_TAKEN' })
@@ -142,7 +137,7 @@ describe('a post given again under its id', () => {
     await expect(give()).rejects.toThrow('AGREEMENT_NEEDED')
   })
 
-  test('with a last day in the past is not a way round it for the 三员', async () => {
+  test('backdating the end of a 三员 post needs approval', async () => {
     const [phone, asked] = [number(), at('甲县委')]
     await withApproval(department, () => guard.call(grantPost, { ...asked, body: body(phone, 'AUDITOR') }))
     const ending = { ...asked, body: body(phone, 'AUDITOR', { until: '2026-01-02' }) }
@@ -152,7 +147,7 @@ describe('a post given again under its id', () => {
     })
   })
 
-  test('says whose number it is, not what was typed', async () => {
+  test("the approval request shows the account's name, not the typed name", async () => {
     const phone = number()
     await guard.call(grantPost, { ...at('甲村党支部'), body: body(phone, 'RECORDER', { name: '李阿普' }) })
     const typed = { ...at('甲镇党委'), body: body(phone, 'COMMITTEE_ADMIN', { name: '周丽萍' }) }
@@ -179,8 +174,8 @@ test('a post given to a member of the branch ends with the membership', async ()
 })
 
 describe('the security administrator', () => {
-  // Was: a name and a number typed by hand that the list shows masked, and then “not proven”.
-  test('chooses somebody from the list: nothing is typed, and who is a member there is known', async () => {
+  // The list masks phone numbers, so the administrator cannot copy one from it.
+  test('grants a post to a listed holder without typing a name or phone number', async () => {
     const secretary = await testApp.signIn('BRANCH_SECRETARY', '乙村党支部')
     const [memberId = ''] = await registerMembers(secretary, testApp.node('乙村党支部'), 1, { name: '白世志' })
     const member = await testApp.signIn('MEMBER', '乙村党支部', { memberId, name: '白世志' })
@@ -193,7 +188,7 @@ describe('the security administrator', () => {
     expect(await local.refusal(grantPost, { ...at('丙村党支部'), body: chosen })).toMatchObject({ status: 404 })
   })
 
-  test('finds somebody by number, inside the own scope, so often a day, and each time on record', async () => {
+  test('looks up posts by phone number only in scope, audited, and at most 200 times a day', async () => {
     const phone = number()
     await guard.call(grantPost, { ...at('丙村党支部'), body: body(phone, 'RECORDER', { name: '马永福' }) })
     const local = await testApp.signIn('SECURITY_ADMIN', '甲县委', { name: '杨小梅' })
@@ -206,14 +201,13 @@ describe('the security administrator', () => {
     expect((await auditor.call(listEntries, { query })).items).toHaveLength(200)
   })
 
-  test('finds the places below by name', async () => {
+  test('finds subordinate organisations by name', async () => {
     const { items } = await guard.call(findPlaces, { query: { q: '村党支部' } })
     expect(items.map(({ name }) => name).toSorted()).toEqual(['丙村党支部', '乙村党支部', '甲村党支部'])
   })
 })
 
-// Was: a slip of the mouse asked for an audit administrator of a village branch, and the second person was asked to agree to it.
-test('a branch has the posts of a branch only', async () => {
+test('rejects non-branch roles at a branch', async () => {
   for (const role of ['AUDITOR', 'ORG_DEPARTMENT'] as const) {
     const refusal = await guard.refusal(grantPost, { ...at('甲村党支部'), body: body(number(), role) })
     expect(refusal).toMatchObject({ code: 'INVALID', fields: [{ path: 'body.role' }] })

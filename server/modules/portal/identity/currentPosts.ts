@@ -1,4 +1,4 @@
-/** Posts as they are held today: listed at a place, found by the person, and ended by whoever looks after the place. */
+/** Lists current posts by organisation, finds them by phone number, and ends them. */
 import type { z } from 'zod'
 import * as contract from '#contract/portal/posts'
 import { apart, type Role, roles } from '#contract/roles'
@@ -39,7 +39,7 @@ interface Row {
   plain: boolean
 }
 
-/** Members and guests come after those with an office. */
+/** SQL: the post is a member's or a guest's. These sort after officers. */
 const plain = sql<boolean>`p.role in ('MEMBER', 'GUEST')`
 
 const held = (ctx: Context, where: RawBuilder<unknown>, limit: number) =>
@@ -50,7 +50,8 @@ const held = (ctx: Context, where: RawBuilder<unknown>, limit: number) =>
     where ${where} and (p.until_day is null or p.until_day >= platform.today()) order by ${plain}, p.id limit ${limit}`)
 
 /**
- * Below the own place everybody but the 三员; at the own place only who helps there, not an equal. What a member may read goes with the membership.
+ * Checks whether the caller may end a post. A security administrator may end any. Others may end posts below their organisation except the
+ * 三员, and assistants' posts at their own, but never a peer's. A member's post ends with the membership.
  * Source: GB/T 22239-2019 level 3 (三权分立), 党章 Art.4 (rights of members).
  */
 function mayEnd({ post }: Context, role: Role, nodeId: string): boolean {
@@ -90,7 +91,10 @@ const askSuperior = () =>
     },
   })
 
-/** @throws DomainError NOT_FOUND, ASK_SUPERIOR, AGREEMENT_NEEDED for the 三员 */
+/**
+ * Ends a post and notifies its holder.
+ * @throws DomainError NOT_FOUND, ASK_SUPERIOR, AGREEMENT_NEEDED for the 三员
+ */
 async function end(ctx: Context, services: Services, node: Node, postId: string) {
   const [post] = await held(ctx, sql`p.id = ${postId} and p.node_id = ${node.id}`, 1)
   if (post === undefined) throw new DomainError('NOT_FOUND')
@@ -125,7 +129,7 @@ async function end(ctx: Context, services: Services, node: Node, postId: string)
   return { done: true as const }
 }
 
-/** Numbers that one security administrator may look up in a day. */
+/** Daily limit of phone number lookups per security administrator. */
 const lookedUpADay = 200
 
 async function findOf(ctx: Context, services: Services, phone: string) {

@@ -1,8 +1,9 @@
+/** Routes for uploading and downloading files. */
 import { createHash } from 'node:crypto'
 import * as contract from '#contract/portal/files'
 import { handle, type RouteHandler, handleInSteps, type Services, validationError } from '#platform'
 
-/** A picture being re-encoded takes a core and up to 200 MB. */
+/** Re-encoding one image uses a CPU core and up to 200 MB. */
 const uploadLimit = { atOnce: 2, mostWaiting: 24 }
 
 export function fileRoutes({ files }: Services): RouteHandler[] {

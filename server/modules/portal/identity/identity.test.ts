@@ -1,4 +1,4 @@
-/** Given people with telephone numbers: how they sign in, on which device, what they see of it, and who may give them a post. */
+/** Sign-in, phone number changes, passwords, sessions and granting posts. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
 import { listDemoPeople, listSessions, me, requestCode, revokeSession, setPassword, signIn, signOut } from '#contract/portal/identity'
@@ -25,7 +25,7 @@ afterAll(() => testApp.close())
 let numbers = 0
 const number = () => `198${String((numbers += 1)).padStart(8, '0')}`
 
-/** Somebody with an account and a post, who has not signed in yet. */
+/** Creates an account with a post but no session. @returns its phone number */
 async function newcomer(role: 'BRANCH_SECRETARY' | 'AUDITOR' = 'BRANCH_SECRETARY'): Promise<string> {
   const phone = number()
   await grant(phone, role, role === 'AUDITOR' ? { at: '省委' } : {})
@@ -45,7 +45,7 @@ const grant = (
   )
 }
 
-/** The six digits that were sent last to this number. */
+/** Requests a sign-in code and returns its six digits. */
 async function codeFor(phone: string): Promise<string> {
   await testApp.stranger.call(requestCode, { body: { phone } })
   return /\d{6}/.exec(testApp.messages.findLast((message) => message.phone === phone)?.text ?? '')?.[0] ?? ''
@@ -57,7 +57,7 @@ interface Session {
   headers: Record<string, string>
 }
 
-/** Signs in as a browser does and keeps the cookie. */
+/** Signs in over HTTP and returns the session cookie. */
 async function enter(
   phone: string,
   how: { code?: string; password?: string; idEnd?: string; name?: string },
@@ -79,8 +79,8 @@ const status = async (headers: Record<string, string>) =>
 const refused = (body: { phone: string; code?: string; password?: string }) =>
   testApp.stranger.refusal(signIn, { body: { ...body, deviceId: randomUUID() } })
 
-describe('by code', () => {
-  test('the code sent to the number opens a session, once', async () => {
+describe('sign-in by SMS code', () => {
+  test('a code opens a session and works only once', async () => {
     const phone = await newcomer()
     const code = await codeFor(phone)
     const session = await enter(phone, { code })
@@ -93,7 +93,7 @@ describe('by code', () => {
     expect(await refused({ phone, code })).toMatchObject({ status: 401, code: 'SIGN_IN_REFUSED' })
   })
 
-  test('five wrong codes spend the right one', async () => {
+  test('five wrong attempts invalidate the code', async () => {
     const phone = await newcomer()
     const code = await codeFor(phone)
     const wrong = code === '000000' ? '111111' : '000000'
@@ -101,14 +101,14 @@ describe('by code', () => {
     expect(await refused({ phone, code })).toMatchObject({ status: 401, code: 'SIGN_IN_REFUSED' })
   })
 
-  test('four wrong ones do not', async () => {
+  test('the code still works after four wrong attempts', async () => {
     const phone = await newcomer()
     const code = await codeFor(phone)
     for (let n = 0; n < 4; n += 1) await refused({ phone, code: code === '000000' ? '111111' : '000000' })
     expect(await status((await enter(phone, { code })).headers)).toBe(200)
   })
 
-  test('an unknown number gets the same answers, and opens the account of a resident by a name', async () => {
+  test('an unknown number gets identical responses, and can create a resident account with a name', async () => {
     const [known, unknown] = [await newcomer(), number()]
     const sent = await Promise.all([known, unknown].map((phone) => testApp.stranger.ask(requestCode, { body: { phone } })))
     expect(sent[0]).toEqual(sent[1])
@@ -126,7 +126,7 @@ describe('by code', () => {
     expect(await refused({ phone: known, password: 'x' })).toEqual(await refused({ phone: unknown, password: 'x' }))
   })
 
-  test('code and password together, or neither, are refused by name', async () => {
+  test('rejects a request with both a code and a password, or with neither', async () => {
     const phone = await newcomer()
     expect(await refused({ phone })).toMatchObject({ status: 400, fields: [{ path: 'body.code' }] })
     expect(await refused({ phone, code: '123456', password: 'x' })).toMatchObject({ status: 400 })
@@ -136,7 +136,7 @@ describe('by code', () => {
     beforeEach(() => vi.useFakeTimers({ toFake: ['Date'] }))
     afterEach(() => vi.useRealTimers())
 
-    test('a code is no longer taken', async () => {
+    test('the code is rejected', async () => {
       const phone = await newcomer()
       const code = await codeFor(phone)
       vi.setSystemTime(Date.now() + 301_000)
@@ -154,8 +154,7 @@ describe('a member without an account', () => {
     return { params, state, idEnd: body.identityNumber.slice(-4), now: async () => (await secretary.call(getMember, { params })).signIn }
   }
 
-  // Was: somebody who had just been registered asked for a code, and was told that the number or the code was wrong.
-  test('signs in with the number in their file, as a plain member', async () => {
+  test('signs in with the number in their record and gets a MEMBER post', async () => {
     const phone = number()
     const { params, state, now } = await register('白云芬', phone)
     expect(state).toBe('READY')
@@ -169,7 +168,7 @@ describe('a member without an account', () => {
     expect(await now()).toBe('OPEN')
   })
 
-  test('does not sign in with a number that opens an account already', async () => {
+  test('is not linked to an existing account that has the same number', async () => {
     const taken = await newcomer()
     expect((await register('张会计', taken)).state).toBe('NUMBER_SHARED')
     const { headers } = await enter(taken, { code: await codeFor(taken) })
@@ -177,8 +176,8 @@ describe('a member without an account', () => {
     expect(answer.json()).toMatchObject({ name: '李阿普', member: null, posts: [{ role: 'BRANCH_SECRETARY' }] })
   })
 
-  // Was: any secretary in the province saved a made-up member with somebody's number; that member then got no code, and the answer told that the number is known.
-  test('whose number somebody else has left too says who they are by the end of their identity number', async () => {
+  // A fake member with the same number must not lock out the real member, or reveal that the number is registered.
+  test('who shares a number must give the last four characters of their identity number', async () => {
     const phone = number()
     const mine = await register('刀玉香', phone)
     const made = await register('某某某', phone, '丙村党支部')
@@ -187,19 +186,18 @@ describe('a member without an account', () => {
     const deviceId = randomUUID()
     const attempt = (body: { code: string; idEnd?: string }) => testApp.stranger.refusal(signIn, { body: { phone, ...body, deviceId } })
     expect(await attempt({ code })).toMatchObject({ code: 'WHICH_MEMBER', fields: [{ path: 'body.idEnd' }] })
-    // A wrong one spends the code: it is guessed no more often than codes are sent.
+    // A wrong guess invalidates the code, which limits guesses to one per code.
     expect(await attempt({ code, idEnd: '9999' })).toMatchObject({ code: 'SIGN_IN_REFUSED' })
     expect(await attempt({ code, idEnd: mine.idEnd })).toMatchObject({ code: 'SIGN_IN_REFUSED' })
     const { headers } = await enter(phone, { code: await codeFor(phone), idEnd: mine.idEnd.toLowerCase() })
     const answer = await testApp.app.http.inject({ method: 'GET', url: '/api/me', headers })
     expect(answer.json()).toMatchObject({ name: '刀玉香', member: { memberId: mine.params.memberId } })
-    expect([await made.now(), await mine.now()], 'nothing is told elsewhere').toEqual(['READY', 'OPEN'])
-    expect((await register('盘文亮', phone)).state, 'the own branch is told').toBe('NUMBER_SHARED')
+    expect([await made.now(), await mine.now()], 'other branches learn nothing').toEqual(['READY', 'OPEN'])
+    expect((await register('盘文亮', phone)).state, 'the same branch sees the conflict').toBe('NUMBER_SHARED')
   })
 })
 
-// Was: nobody could change it; whoever got a new number was locked out with the old one, which a stranger has by now.
-describe('another number', () => {
+describe('changing the phone number', () => {
   const register = async (phone: string) => {
     const secretary = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部')
     const params = { organisationId: testApp.node('甲村党支部').id, memberId: randomUUID() }
@@ -210,7 +208,7 @@ describe('another number', () => {
   const ask = (headers: Record<string, string>, method: 'POST' | 'PUT', url: string, payload: object) =>
     testApp.app.http.inject({ method, url: `/api/me/phone${url}`, headers, payload })
 
-  test('is proved by a code sent to it; the old one is told, opens nothing any more, and the file follows', async () => {
+  test('needs a code sent to the new number, notifies and unlinks the old one, and updates the member record', async () => {
     const [old, now] = [number(), number()]
     const onFile = await register(old)
     const { headers } = await enter(old, { code: await codeFor(old) })
@@ -222,13 +220,13 @@ describe('another number', () => {
     await expect.poll(() => lastTo(old)).toContain(`您以后用${await onFile()}登录`)
     expect(await onFile()).toBe(`198****${now.slice(-4)}`)
     expect((await enter(now, { code: await codeFor(now) })).headers).toBeDefined()
-    expect(await refused({ phone: old, code: await codeFor(old) }), 'whoever has it now is somebody new').toMatchObject({
+    expect(await refused({ phone: old, code: await codeFor(old) }), 'the old number counts as a new user').toMatchObject({
       code: 'NEW_HERE',
     })
   })
 
-  // Was: an open session of a plain member was enough to take the account for good, also of one who confirms records by their seat.
-  test('is not one that opens another account; and it asks for a fresh proof', async () => {
+  // Otherwise access to an open session would be enough to take over the account.
+  test("rejects another account's number, and requires recent authentication", async () => {
     const [mine, theirs, officer, free] = [number(), await newcomer(), await newcomer(), number()]
     await register(mine)
     const member = await enter(mine, { code: await codeFor(mine) })
@@ -246,8 +244,8 @@ describe('another number', () => {
   })
 })
 
-describe('by password', () => {
-  test('set and changed by whoever has just signed in', async () => {
+describe('sign-in by password', () => {
+  test('a user who just signed in can set and change the password', async () => {
     const phone = await newcomer()
     const { headers } = await enter(phone, { code: await codeFor(phone) })
     const set = async (payload: object) =>
@@ -255,7 +253,7 @@ describe('by password', () => {
     expect(await set({ password: 'short' })).toBe(400)
     expect(await set({ password: 'long enough 1' })).toBe(200)
     expect(await set({ password: 'long enough 2' })).toBe(200)
-    // Was: a page on which the phone could remove a password, and nowhere set one.
+    // The notification must link to a page where a password can be set.
     const told = await testApp.app.http.inject({ url: `/api${listNotifications.path}`, headers })
     const { items } = told.json<{ items: { kind: string; href: string }[] }>()
     expect(items.find(({ kind }) => kind === 'identity.password')?.href).toBe('/me/password')
@@ -275,7 +273,7 @@ describe('devices', () => {
     expect(await status({ ...headers, cookie: `${sessionCookie}=${'a'.repeat(43)}` })).toBe(401)
   })
 
-  test('one sees the devices one is signed in on, and signs one of them out', async () => {
+  test('a user can list their sessions and revoke one', async () => {
     const phone = await newcomer()
     const first = await enter(phone, { code: await codeFor(phone) })
     const second = await enter(phone, { code: await codeFor(phone) })
@@ -296,7 +294,7 @@ describe('devices', () => {
     })
   })
 
-  test('signing in again on a device takes the place of the session before', async () => {
+  test('signing in again on a device replaces its previous session', async () => {
     const phone = await newcomer()
     const first = await enter(phone, { code: await codeFor(phone) })
     const again = await enter(phone, { code: await codeFor(phone) }, first.deviceId)
@@ -306,7 +304,7 @@ describe('devices', () => {
     expect(items).toHaveLength(1)
   })
 
-  test('signed out is signed out', async () => {
+  test('requests return 401 after sign-out', async () => {
     const person = await testApp.signIn('RECORDER', '甲村党支部')
     await person.call(signOut)
     expect(await person.refusal(me)).toMatchObject({ status: 401 })
@@ -315,7 +313,7 @@ describe('devices', () => {
 })
 
 describe('posts', () => {
-  test('only the security administrator grants, below the own place, and not to oneself', async () => {
+  test('only a security administrator grants posts, within their scope and never to themselves', async () => {
     const phone = number()
     const body = { phone, name: '某', role: 'RECORDER' as const, from: '2026-01-01', until: null }
     const params = { organisationId: testApp.node('甲村党支部').id, postId: randomUUID() }
@@ -336,11 +334,11 @@ describe('posts', () => {
     expect(toOneself.json()).toMatchObject({ status: 409, code: 'SAME_PERSON' })
   })
 
-  test('the security administrator reads nothing of the organisations', async () => {
+  test('the security administrator cannot read organisation records', async () => {
     expect(await guard.refusal(getOrganisation, { params: { organisationId: testApp.node('省委').id } })).toMatchObject({ status: 403 })
   })
 
-  test('system, security and audit are three persons, and none of them has another office', async () => {
+  test('an auditor cannot hold any other post except MEMBER', async () => {
     const phone = await newcomer('AUDITOR')
     for (const role of ['SYSTEM_ADMIN', 'SECURITY_ADMIN', 'BRANCH_SECRETARY'] as const) {
       const asked = {
@@ -352,7 +350,7 @@ describe('posts', () => {
     await grant(phone, 'MEMBER')
   })
 
-  test('the same grant twice is one post; its id cannot be used for another person or place; its days must be in order', async () => {
+  test('a grant is idempotent, and rejects a reused id or an end before the start', async () => {
     const [phone, postId] = [number(), randomUUID()]
     await grant(phone, 'RECORDER', { postId })
     await grant(phone, 'RECORDER', { postId })
@@ -368,6 +366,6 @@ describe('posts', () => {
   })
 })
 
-test('outside the demo no people are offered', async () => {
+test('lists no demo users outside demo mode', async () => {
   expect(await testApp.stranger.call(listDemoPeople)).toEqual({ zone: 'extranet', items: [] })
 })

@@ -1,3 +1,4 @@
+/** Routes for the user's tasks, notifications and notification channels. */
 import type { z } from 'zod'
 import * as contract from '#contract/portal/notifications'
 import { listMyTasks } from '#contract/portal/tasks'
@@ -23,7 +24,10 @@ import {
 type Notification = z.output<typeof contract.Notification>
 
 export function inboxRoutes({ secrets, demo, tasks, zone }: Services): RouteHandler[] {
-  /** Nobody has a way by which the daily digest could leave the intranet. @throws DomainError NOT_IN_THIS_ZONE */
+  /**
+   * Rejects SMS and push settings on the intranet, which the daily digest must never leave.
+   * @throws DomainError NOT_IN_THIS_ZONE
+   */
   function mustBeOutside(): void {
     if (zone === 'intranet')
       throw domainError(

@@ -1,4 +1,4 @@
-/** Identity: signing in, posts and devices, notifications and files, said in the field's words. The platform does the work. */
+/** The API for sign-in, posts, sessions, notifications and files. The underlying mechanisms are in server/platform. */
 import { postBatchStates, postProposalStates } from '#contract/portal/postBatches'
 import { assignPostsHook } from '#modules/directory/organisations'
 import type { Module } from '#platform'

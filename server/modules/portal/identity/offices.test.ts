@@ -1,4 +1,4 @@
-/** Given a branch whose secretary is registered by document: the post follows, and whoever must give it has nothing to find out or to type. */
+/** Registering a branch secretary by document creates a prefilled request for the post. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { decideAgreement, listAgreements } from '#contract/portal/agreements'
@@ -33,7 +33,7 @@ async function register(name: string, phone: string | null): Promise<string> {
   return memberId
 }
 
-/** @param on the document takes effect; the seat is said to begin long before */
+/** Registers a member as secretary, with a seat that began 100 days ago. @param on the day the document takes effect */
 const lead = (memberId: string, on = today) =>
   town.call(putChange, {
     params: { ...branch(), changeId: randomUUID() },
@@ -64,8 +64,7 @@ const secretaries = async () =>
     .filter(({ role }) => role === 'BRANCH_SECRETARY')
     .map(({ personName }) => personName)
 
-// Was: the elected secretary could do nothing and heard nothing; three offices had to find out about each other, and typed the number again.
-test('the document asks for the post: the security administrator has one button, the predecessor hands over, and both hear of it', async () => {
+test("registering a secretary requests the post; approval grants it and ends the predecessor's post", async () => {
   const [before, next] = [await register('项敏雪', '19700000101'), await register('白世志', '19700000102')]
   const member = await testApp.signIn('MEMBER', '甲村党支部', { memberId: next, name: '白世志' })
   const former = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部', { memberId: before, name: '项敏雪' })
@@ -75,7 +74,7 @@ test('the document asks for the post: the security administrator has one button,
   expect(await lacking()).toEqual({ memberId: next, name: '白世志', asked: true })
   expect(await titles(member)).toContain('您是甲村党支部的书记')
   expect(await titles(guard)).toContain('请您同意：周丽萍提出的一件事')
-  // Who gives posts is the security administrator, whoever else may agree to things.
+  // Only the security administrator can approve this request.
   expect((await department.call(listAgreements)).others).toEqual([])
   const [waits] = (await guard.call(listAgreements)).others
   expect(waits?.about.zh).toMatch(/^授予白世志（199\*{4}\d{4}）甲村党支部的支部书记岗位.*项敏雪的支部书记岗位同时结束。.*向本人核对。$/)
@@ -87,13 +86,12 @@ test('the document asks for the post: the security administrator has one button,
   expect(await titles(member)).toContain('您担任甲村党支部的支部书记')
   expect((await former.ask(listPosts, { params: branch() })).status).not.toBe(200)
   expect(await titles(guard)).toEqual([])
-  // Was: whoever held the office before vanished from its history, and the new one had always held it.
+  // The predecessor must stay in the history of the term.
   const { term } = await town.call(getOrganisation, { params: branch(), query: { asOf: addDays(today, -1) } })
   expect(term?.seats).toMatchObject([{ name: '项敏雪', role: '书记' }])
 })
 
-// Was: the secretary had died, the post was ended, and nobody heard that the branch had none to plan or confirm anything.
-test('a branch that has lost its only secretary is on the first page of whoever looks after it, until there is another', async () => {
+test('the superior has a notification for as long as a branch has no secretary', async () => {
   const at = testApp.node('乙村党支部')
   const params = { organisationId: at.id }
   await testApp.signIn('BRANCH_SECRETARY', at, { name: '陈国安' })
@@ -105,19 +103,19 @@ test('a branch that has lost its only secretary is on the first page of whoever 
   expect(await titles(town)).not.toContain('乙村党支部没有书记能办事了')
 })
 
-test('somebody without a number is secretary all the same; the page says what is lacking', async () => {
+test('a member without a phone number can be registered as secretary, but the post fails with PHONE_NEEDED', async () => {
   const memberId = await register('马永福', null)
   await lead(memberId)
   expect(await lacking()).toEqual({ memberId, name: '马永福', asked: false })
   const asking = { params: { ...branch(), memberId } }
   expect(await town.refusal(putOffice, asking)).toMatchObject({ code: 'PHONE_NEEDED', detail: expect.stringContaining('手机号') as string })
   expect(await town.refusal(putOffice, { params: { ...branch(), memberId: randomUUID() } })).toMatchObject({ status: 404 })
-  // Or a secretary would write down a second telephone of their own, and confirm their own records with it.
+  // Adding the number needs approval. Otherwise a secretary could enter their own second number and confirm their own records.
   const secretary = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部')
   const { identityNumber } = await secretary.call(revealIdentity, { params: { ...branch(), memberId }, purpose: '核对' })
   const body = memberBody({ name: '马永福', identityNumber, phone: '19700000108', version: 1 })
   expect(await secretary.refusal(putMember, { params: { ...branch(), memberId }, body })).toMatchObject({ code: 'AGREEMENT_NEEDED' })
-  // Was: a number written into a file made whoever signs in with it that member, before anybody had agreed.
+  // A number in a member record must not link an existing account to that member.
   const { identity } = testApp.app.services
   const clerk = { id: randomUUID(), name: '张会计', phone: '19900000777', subjectId: null }
   await testApp.inside((ctx) => identity.ensureAccount(ctx, clerk))
@@ -130,8 +128,7 @@ test('somebody without a number is secretary all the same; the page says what is
   expect(account).toEqual({ of: null })
 })
 
-// Was: the document opened an account without any post: the new secretary signed in to an empty app.
-test('whoever gets an account by an office reads the life of their own branch from the first day', async () => {
+test('an account created for an officer also gets a MEMBER post', async () => {
   const posts = (memberId: string) =>
     testApp.inside((ctx) =>
       ctx.query(sql<{ role: string }>`

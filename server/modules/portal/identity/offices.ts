@@ -35,7 +35,7 @@ const role = 'BRANCH_SECRETARY'
 const secretaryOf = async (ctx: Context, node: Node): Promise<SeatHeld | undefined> =>
   led.includes(node.kind) ? (await seatsOf(ctx, [node.id])).find((seat) => seat.role === '书记') : undefined
 
-/** Who is registered as the secretary and has no post for it, and whether a security administrator has been asked. */
+/** Finds the registered secretary if they lack the post. `asked` is true while an approval request is pending. */
 export async function findWithoutPost(ctx: Context, node: Node): Promise<{ memberId: string; name: string; asked: boolean } | null> {
   const seat = await secretaryOf(ctx, node)
   if (seat === undefined) return null
@@ -47,13 +47,16 @@ export async function findWithoutPost(ctx: Context, node: Node): Promise<{ membe
   return held ? null : { memberId: seat.memberId, name: seat.name, asked }
 }
 
-/** The account of a member; made from the number in their file when there is none. @throws DomainError PHONE_NEEDED */
+/**
+ * Returns the member's account id, and creates the account from their recorded phone number if needed.
+ * @throws DomainError PHONE_NEEDED
+ */
 async function accountOf(ctx: Context, services: Services, { memberId, name }: SeatHeld): Promise<string> {
   const { identity, secrets } = services
   const known = (await accountsOf(ctx, [memberId])).get(memberId)
   if (known !== undefined) return known
   const { phone, organisationId } = await phoneOf(ctx, secrets, memberId)
-  // Whose account a number opens already is not for a member's file to say.
+  // If the number already has an account, do not link it: a member record does not prove who owns it.
   const made = phone === null ? undefined : await identity.openAccount(ctx, { name, phone, subjectId: memberId })
   if (made !== undefined) {
     await settleIn(ctx, services, made, memberId, organisationId)
@@ -66,7 +69,7 @@ async function accountOf(ctx: Context, services: Services, { memberId, name }: S
   )
 }
 
-/** Whoever led the branch before, and sits beside the new secretary no more. */
+/** Lists the members who hold the secretary post but none of these seats. */
 const listFormer = (ctx: Context, node: Node, seats: readonly SeatHeld[]): Promise<{ postId: string; accountId: string; name: string }[]> =>
   ctx.query(sql<{ postId: string; accountId: string; name: string }>`
     select p.id as "postId", a.id as "accountId", a.name from platform.post p join platform.account a on a.id = p.account_id
@@ -74,9 +77,9 @@ const listFormer = (ctx: Context, node: Node, seats: readonly SeatHeld[]): Promi
       and a.subject_id is not null and a.subject_id <> all(${seats.map(({ memberId }) => memberId)}::uuid[]) order by a.name, p.id`)
 
 /**
- * The registered secretary gets the post, once a security administrator agrees; whoever led the branch before hands it over in the same moment.
- * @param isElected the superior has just approved their election and heard their number from them, and nobody else is asked
- * @throws DomainError NOT_FOUND when they are not the secretary, PHONE_NEEDED, POSTS_SEPARATE, AGREEMENT_NEEDED
+ * Grants the post to the registered secretary after a security administrator approves, and ends the predecessor's post.
+ * @param isElected skips approval: the superior has just approved the election and verified the phone number
+ * @throws DomainError NOT_FOUND if the member is not the secretary, PHONE_NEEDED, POSTS_SEPARATE, AGREEMENT_NEEDED
  */
 export async function give(
   ctx: Context,
@@ -125,7 +128,7 @@ export async function give(
 
 const beginKey = (nodeId: string) => `identity.toBegin:${nodeId}`
 
-/** The first step of a new secretary stands on their first page until a gathering is planned. */
+/** Retracts a new secretary's getting-started notification once the branch plans a gathering. */
 export const takeBackFirstSteps: Projection = {
   name: 'identity.takeBackFirstSteps',
   listens: ['meetings.gathering.planned'],
@@ -160,12 +163,12 @@ async function tellOf(ctx: Context, { id, node }: Post, accountId: string, forme
 
 const seatedKey = ({ id }: Node) => `identity.seated:${id}`
 
-/** The document stands, whatever keeps a post back: the page of the branch then has a button for it. */
+/** Swallows domain errors except PROOF_NEEDED, so that a failed grant does not undo the document. The branch page offers a retry. */
 function keptBack(error: unknown): void {
   if (!(error instanceof DomainError) || error.code === 'PROOF_NEEDED') throw error
 }
 
-/** The 组织委员 keeps the records, unless they cannot sign in or look after the machine. */
+/** Grants the recorder post to the 组织委员. Throws if they cannot sign in or are one of the 三员. */
 async function giveRecords(ctx: Context, services: Services, node: Node, seat: SeatHeld): Promise<void> {
   const accountId = await accountOf(ctx, services, seat)
   const posts = await services.identity.posts(ctx, accountId)
@@ -183,14 +186,17 @@ async function giveRecords(ctx: Context, services: Services, node: Node, seat: S
   })
 }
 
-/** After an election the posts go with the seats, to numbers that were vouched for. Those of the outgoing end even where a successor cannot sign in yet. */
+/**
+ * After an election, grants posts to the winners whose phone numbers were verified. Outgoing officers lose their posts even if a successor
+ * cannot sign in yet.
+ */
 async function handOver(ctx: Context, services: Services, node: Node, { outgoing, vouched }: Elected): Promise<void> {
   const seats = await seatsOf(ctx, [node.id])
   const leaders = seats.filter((seat) => seat.role === '书记' || seat.role === '副书记')
   const secretary = leaders.find((seat) => seat.role === '书记' && vouched.includes(seat.memberId))
   if (secretary !== undefined) await give(ctx, services, node, secretary.memberId, true).catch(keptBack)
   const gone = (from: readonly SeatHeld[]) => outgoing.filter(({ memberId }) => !from.some((seat) => seat.memberId === memberId))
-  // A post may have been given to a number that is not in the member's file.
+  // Also match by name, because a post may belong to an account that is not linked to the member record.
   const former = await ctx.query(sql<{ id: string }>`
     select p.id from platform.post p join platform.account a on a.id = p.account_id
     where p.node_id = ${node.id} and (p.until_day is null or p.until_day >= platform.today()) and exists (
@@ -203,7 +209,10 @@ async function handOver(ctx: Context, services: Services, node: Node, { outgoing
   await seekNext(ctx, node)
 }
 
-/** Whoever was registered as the secretary is to have the post. After an election nobody is asked to give it to a number that nobody vouched for. */
+/**
+ * Requests the post for a newly registered secretary. After an election, transfers the posts instead, and requests none for an unverified
+ * number.
+ */
 export async function giveToRegistered(ctx: Context, services: Services, node: Node, elected?: Elected): Promise<void> {
   if (elected !== undefined && led.includes(node.kind)) return handOver(ctx, services, node, elected)
   const without = await findWithoutPost(ctx, node)

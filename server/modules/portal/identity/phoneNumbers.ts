@@ -1,4 +1,4 @@
-/** The number with which somebody signs in: whose it is at the first time, and another one later. */
+/** Links a phone number to a person at first sign-in, and changes an account's number. */
 import { randomUUID } from 'node:crypto'
 import { endsInCases } from '#modules/core/cases'
 import { maskedNumberValues, smsContent } from '#contract/administration/smsTemplates'
@@ -9,7 +9,7 @@ import { personOf } from '#modules/directory/persons'
 import { type Context, onBehalfOf, type Services, notifyAll, validationError } from '#platform'
 import { maskPhone } from '#rules'
 
-/** Whoever has an account reads the life of the branch they belong to, and of a host that had taken them in before. */
+/** Gives the account a MEMBER post at the member's branch, and guest posts at hosts that have already accepted the member. */
 export async function settleIn(ctx: Context, services: Services, accountId: string, memberId: string, branchId: string): Promise<void> {
   const { identity } = services
   if (!(await identity.posts(ctx, accountId)).some(({ role }) => role === 'MEMBER'))
@@ -17,7 +17,7 @@ export async function settleIn(ctx: Context, services: Services, accountId: stri
   await welcomeGuests(ctx, services, [memberId])
 }
 
-/** Said only to whoever has the telephone; the code stays good. */
+/** Only returned after a correct code, which stays valid. */
 const whichMember = () =>
   validationError(
     'WHICH_MEMBER',
@@ -27,10 +27,10 @@ const whichMember = () =>
   )
 
 /**
- * Whoever has just proved that a number is theirs is the member who left it, and no more than that: their account is opened with it. Where several
- * left it, they say which of them by the end of their identity number; a wrong one spends the code. Whoever is in nobody's file is a resident, by the
- * name they give: that proves nothing, and nothing but their own cases depends on it.
- * @returns undefined when it is none of those who left the number
+ * Creates the account for a phone number that was just verified, and links it to the member with that number. If several members share it,
+ * the last four characters of the identity number select one; a wrong value invalidates the code. A number in no member record gets a
+ * resident account with an unverified name, which gives access only to its own cases.
+ * @returns undefined if no single member matches
  * @throws DomainError WHICH_MEMBER, NEW_HERE
  */
 export async function openFor(
@@ -56,8 +56,8 @@ export async function openFor(
 }
 
 /**
- * Numbers are given out again: on a device that is new, whoever has said who they are says the end of their identity number too.
- * @throws DomainError WHICH_MEMBER when it is needed and was not given
+ * Checks the last four characters of the identity number, if one is known. Used on a new device, because carriers recycle phone numbers.
+ * @throws DomainError WHICH_MEMBER if they are needed but missing
  */
 export async function isSamePerson(ctx: Context, services: Services, accountId: string, idEnd: string | undefined): Promise<boolean> {
   const person = await personOf(ctx, services, accountId)
@@ -85,13 +85,13 @@ async function openResident(ctx: Context, { identity }: Services, phone: string,
   return id === undefined ? undefined : { id }
 }
 
-/** Seconds for which the old number can still be told. */
+/** How long to keep trying to notify the old number. */
 const aDay = 86_400
 
 /**
- * The caller has proved that this number is theirs and signs in with it from now on; the number before is told, in case it was not them.
- * Their other devices stay signed in: the owner can then take the number back.
- * @throws DomainError PHONE_TAKEN when the number opens another account
+ * Moves the caller's account to a number that they have verified, and warns the old number by SMS. Other devices stay signed in, so that
+ * the real owner can undo a takeover.
+ * @throws DomainError PHONE_TAKEN if the number belongs to another account
  */
 export async function changePhone(ctx: Context, services: Services, phone: string): Promise<void> {
   const { identity, outgoing } = services

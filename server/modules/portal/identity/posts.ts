@@ -25,7 +25,7 @@ import { settleIn } from './phoneNumbers.ts'
 import { seekNext } from './successors.ts'
 
 export function roleNameAt(role: Role, node: Pick<Node, 'kind'>): LocalizedText {
-  // The guests of a committee are those with a seat in it.
+  // At a committee, the GUEST role means a seat on that committee.
   const { zh, en } = role === 'GUEST' && isCommittee(node) ? { zh: '班子成员', en: 'Member of the committee' } : roles[role]
   return { zh, en }
 }
@@ -45,7 +45,7 @@ export function presentPost(post: Post): z.output<typeof PostShape> {
   }
 }
 
-/** Being a member is no office: it goes with every post. */
+/** Checks whether one person may not hold both roles. MEMBER is compatible with every role. */
 const excludes = (one: Role, other: Role) =>
   one !== other && one !== 'MEMBER' && other !== 'MEMBER' && (apart.includes(one) || apart.includes(other))
 
@@ -54,13 +54,13 @@ const endsBeforeItBegins = '岗位的截止日期不能早于起始日期 / a po
 const branches = ['BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'FLOATING_ORG', 'GROUP']
 export const ofBranches: readonly Role[] = ['BRANCH_SECRETARY', 'RECORDER', 'GROUP_LEADER', 'MEMBER', 'GUEST']
 
-/** Posts of government agencies; no other post is held there, and these nowhere else. */
+/** Agencies have only these roles, and these roles exist only at agencies. */
 const ofAgencies: readonly Role[] = ['AGENCY_HEAD', 'CASE_OFFICER']
 
-/** Nothing is ever below these, so nobody looks after others from there. */
+/** Kinds without subordinate organisations, where administrator roles make no sense. */
 const plainBranches = ['BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'GROUP']
 
-/** Why this role cannot be held at this node; undefined when it can. */
+/** Returns why this role cannot be held at this node, or undefined if it can. */
 export function findPlaceError(node: Node, role: Role): LocalizedText | undefined {
   if (isAgency(node) === ofAgencies.includes(role) && (!plainBranches.includes(node.kind) || ofBranches.includes(role))) return undefined
   const [instead, orElse] = isAgency(node)
@@ -76,11 +76,14 @@ export function findPlaceError(node: Node, role: Role): LocalizedText | undefine
 const hasBranches = async (ctx: Context, organisationId: string): Promise<boolean> =>
   (await ctx.find(sql`select from (${directlyBelow([organisationId])}) o where o.kind <> 'GROUP' limit 1`)) !== undefined
 
-/** Does the post reach beyond one branch? Then one person alone does not give it. */
+/** Checks whether the post's scope is wider than one branch. Such a grant needs a second approver. */
 const reachesFar = async (ctx: Context, role: Role, { id, kind }: Node): Promise<boolean> =>
   !ofBranches.includes(role) || !branches.includes(kind) || (await hasBranches(ctx, id))
 
-/** Who is meant: as it was typed, or whoever holds a post inside the caller's scope. @throws DomainError NOT_FOUND */
+/**
+ * Returns the grantee: the typed name and number, or the holder of a post in the caller's scope.
+ * @throws DomainError NOT_FOUND
+ */
 async function personOf(
   ctx: Context,
   { identity, hierarchy }: Services,
@@ -94,7 +97,10 @@ async function personOf(
   return { name: holder.name, phone: await identity.phoneOf(ctx, holder.id) }
 }
 
-/** @throws DomainError INVALID, SAME_PERSON, POSTS_SEPARATE, ID_TAKEN */
+/**
+ * Grants a post, or changes its dates.
+ * @throws DomainError INVALID, SAME_PERSON, POSTS_SEPARATE, ID_TAKEN, AGREEMENT_NEEDED
+ */
 export async function grant(
   ctx: Context,
   services: Services,
@@ -108,7 +114,7 @@ export async function grant(
   const { name, phone } = await personOf(ctx, services, body)
   if (until !== null && until < from) throw new DomainError('INVALID', { fields: [{ path: 'body.until', message: endsBeforeItBegins }] })
   const { identity } = services
-  // Whoever is a member here is known as that member: the post then ends with the membership.
+  // Link the account to the branch's member record, if any, so that the post ends with the membership.
   const branch = { ...node, id: (node.kind === 'GROUP' ? node.parentId : null) ?? node.id }
   const subjectId = await memberWith(ctx, services.secrets, branch, name, phone)
   const accountId = await identity.ensureAccount(ctx, { id: randomUUID(), name, phone, subjectId })
@@ -125,12 +131,13 @@ export async function grant(
     held.filter((post) => post.id !== postId && post.accountId === accountId),
     role,
   )
-  // A branch knows its own people. Somebody else may be a second number of whoever gives the post; a branch without members has nothing to read yet.
+  // A non-member needs approval, because the number could be the granter's second phone. A branch without members has no data to protect
+  // yet.
   const isStranger =
     subjectId === null && (held.some((post) => post.accountId === accountId && post.nodeId !== node.id) || (await hasMembers(ctx, branch)))
-  // Other days need a second person too: they can bring back a post that has ended, or end one of the 三员.
+  // A change of dates needs approval too: it can revive an ended post, or end one of the 三员.
   if ((before?.from !== from || before.until !== until) && (isStranger || (await reachesFar(ctx, role, node)))) {
-    // Whose number it is, not what was typed: the other person must know whom they agree to.
+    // Show the approver the account's name, not the typed name.
     const known = await ctx.get(sql<{ name: string }>`select name from platform.account where id = ${accountId}`)
     const unproven = subjectId === null ? { zh: '，姓名未经核实', en: ', the name is not proven' } : { zh: '', en: '' }
     await requireApproval(ctx, services, {
@@ -172,13 +179,13 @@ const toOneself = () =>
 
 const roleField = ({ zh, en }: LocalizedText) => [{ path: 'body.role', message: `${zh} / ${en}` }]
 
-/** @throws DomainError POSTS_SEPARATE when somebody with these posts cannot have this one */
+/** @throws DomainError POSTS_SEPARATE if the holder of these posts cannot have this role */
 export function refuseSeparate(posts: readonly { role: Role }[], wanted: Role): void {
   const sentence = findSeparationError(posts, wanted)
   if (sentence !== undefined) throw new DomainError('POSTS_SEPARATE', { sentence, fields: roleField(sentence) })
 }
 
-/** Why the holder of these posts cannot have this one; undefined when they can. */
+/** Returns why the holder of these posts cannot have this role, or undefined if they can. */
 export function findSeparationError(posts: readonly { role: Role }[], wanted: Role): LocalizedText | undefined {
   const held = posts.find((post) => excludes(post.role, wanted))?.role
   if (held === undefined) return undefined

@@ -57,9 +57,9 @@ async function presentMe(ctx: Context, services: Services, accountId: string, se
 }
 
 const knownDays = 400
-/** Codes to numbers that open nothing yet, for one network: a village, or a carrier's gateway. */
+/** Limit on codes sent to unregistered numbers per network, such as a village or a carrier's gateway. */
 const newNumbersAnHour = 200
-/** Codes to other numbers than their own that one person may ask for. */
+/** Limit on codes that one account may request for changing its number. */
 const newPhonesADay = 10
 
 /** Signs a person in on the calling device, after they have proved who they are: opens the session and sets the cookies. */
@@ -75,14 +75,14 @@ export async function startSession(
   const { id } = await ctx.get(sql<{ id: string }>`
     select id from platform.session where account_id = ${accountId} and device_id = ${body.deviceId} and revoked_at is null
     order by created_at desc, id desc limit 1`)
-  // One device, one session: the last sign-in takes the place of those before it.
+  // One session per device: revoke the earlier ones.
   await ctx.query(sql`
     update platform.session set revoked_at = platform.now()
     where account_id = ${accountId} and device_id = ${body.deviceId} and id <> ${id} and revoked_at is null`)
   return presentMe(ctx, services, accountId, id)
 }
 
-/** Sets or removes the password and tells the owner, in case it was not them. */
+/** Sets or removes the password, and notifies the owner in case another person did it. */
 async function changePassword(ctx: Context, { identity, forget }: Services, hashed: string | null) {
   await identity.setPassword(ctx, hashed)
   const county = ctx.caller.post?.node.county ?? '000000'
@@ -108,7 +108,10 @@ async function changePassword(ctx: Context, { identity, forget }: Services, hash
 export function routes(services: Services): RouteHandler[] {
   const { identity, proofs, outgoing, demo } = services
 
-  /** @throws DomainError NOT_IN_THIS_ZONE on a real intranet, where a password is the only way in; SMS_NOT_CONFIGURED without a provider */
+  /**
+   * Returns the SMS limits.
+   * @throws DomainError NOT_IN_THIS_ZONE on a real intranet, which only has passwords; SMS_NOT_CONFIGURED without a provider
+   */
   async function mustHaveCodes(ctx: Context): Promise<SmsLimits> {
     if (services.zone === 'intranet' && !demo)
       throw domainError(
@@ -128,7 +131,7 @@ export function routes(services: Services): RouteHandler[] {
 
   type From = Pick<Call<Operation>, 'network' | 'device'>
 
-  /** The device's own mark says that its owner has signed in there; it does not know what they did elsewhere since. */
+  /** The cookie shows that the user signed in on this device before. The database shows whether they have revoked it since. */
   const claim = async (ctx: Context, phone: string, { network, device }: From): Promise<Claimant> => ({
     phone,
     deviceId: device.id,
@@ -137,14 +140,14 @@ export function routes(services: Services): RouteHandler[] {
   })
 
   /**
-   * Makes a code and lets it leave after the commit, so that a slow gateway holds up nobody. Any number may become a resident's; such codes
-   * wait in a line of their own, and no more than so many leave for one network: the answer is the same, and so is its time.
+   * Creates a code and queues it to be sent after commit, so that a slow gateway delays no request. Codes to unregistered numbers (possible
+   * residents) use a separate queue and are limited per network. The response and its timing are the same for every number.
    */
   async function sendCode(ctx: Context, phone: string, from: From) {
     const limits = await mustHaveCodes(ctx)
     const claimant = await claim(ctx, phone, from)
     const { code, validSeconds } = await proofs.makeCode(ctx, claimant, limits)
-    // Both are asked for whatever the first says.
+    // Always run both lookups, so that timing reveals nothing.
     const [account, [member]] = [await identity.findAccount(ctx, phone), await membersWithNumber(ctx, services.secrets, phone)]
     const isKnown = (account ?? member) !== undefined
     if (code !== undefined) {
@@ -155,24 +158,30 @@ export function routes(services: Services): RouteHandler[] {
     return { sent: true as const, validSeconds, ...(demo && code !== undefined ? { demoCode: code } : {}) }
   }
 
-  /** Made-up numbers are no way to use up the gateway, nor to bother strangers. */
+  /** Stops requests for random numbers from using up the SMS quota or spamming their owners. */
   const mayBeNew = (ctx: Context, network: string): Promise<boolean> =>
     rateLimit(ctx, 'new-number', services.secrets.passing('network', network), newNumbersAnHour, 3600).then(
       () => true,
       () => false,
     )
 
-  /** Whoever signed in on this device before has a place of their own in line. */
+  /** A known device gets its own queue. Other devices share their network's queue. */
   const lineOf = ({ isKnown, deviceId, network }: Claimant) => (isKnown ? deviceId : network)
 
-  /** Whose account it is; that somebody tried a real one in vain is on record. @throws DomainError SIGN_IN_REFUSED */
+  /**
+   * Returns the account id if the credential was valid. Audits failed attempts on existing accounts.
+   * @throws DomainError SIGN_IN_REFUSED
+   */
   function owner(ctx: Context, account: { id: string } | undefined, right: boolean): string {
     if (account !== undefined && !right) ctx.audit({ operation: 'identity.signIn', county: '000000', subjectId: account.id, rows: 0 })
     if (account === undefined || !right) throw refused()
     return account.id
   }
 
-  /** Does this prove that it is the owner of the number? The slow part holds no connection. @throws DomainError SIGN_IN_REFUSED */
+  /**
+   * Verifies a code or password and returns the account id. Password hashing holds no database connection.
+   * @throws DomainError SIGN_IN_REFUSED
+   */
   async function prove(
     phone: string,
     from: From,

@@ -1,4 +1,4 @@
-/** A branch whose last secretary has left the post: somebody has to be the next. */
+/** Notifies the superior when a branch has no secretary. */
 import { listAlternateApprovers } from '#modules/directory/organisations'
 import { type Context, holdersOf, type Node, retractNotifications, notifyAll } from '#platform'
 
@@ -7,7 +7,7 @@ export const led = ['BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'FLOATING_ORG', 'GE
 
 export const succeedKey = (nodeId: string) => `identity.toSucceed:${nodeId}`
 
-/** When nobody is left who can act for a branch, whoever looks after it is asked for the next, until there is one. */
+/** Asks the branch's administrators to register a secretary if it has none. Otherwise retracts that notification. */
 export async function seekNext(ctx: Context, node: Node): Promise<void> {
   if (!led.includes(node.kind)) return
   if ((await holdersOf(ctx, node.id, ['BRANCH_SECRETARY'])).length > 0) return retractNotifications(ctx, [succeedKey(node.id)])

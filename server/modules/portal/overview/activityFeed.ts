@@ -1,4 +1,7 @@
-/** What just happened: written in the step that moves the rollups, so whoever hears of it and looks sees the new numbers. */
+/**
+ * The activity feed ("happenings"). It is written in the same transaction as the rollups, so a client that gets an entry also sees the new
+ * numbers.
+ */
 import type { z } from 'zod'
 import type { Happening as Shape } from '#contract/portal/overview'
 import { aboutGatherings } from '#modules/party-life/meetings'
@@ -8,14 +11,14 @@ import { isTold, sentenceOf } from './messages.ts'
 
 export type Happening = z.output<typeof Shape>
 
-/** Ids of other organisations an event speaks of. */
+/** Returns the ids of the other organisations that an event refers to. */
 const others = ({ data }: Pick<Event, 'data'>) =>
   [data.into, data.newId, data.newParentId].filter((id): id is string => typeof id === 'string')
 
-/** An event as far as it is told. */
+/** The event fields that the feed uses. */
 export type Tellable = Pick<Event, 'id' | 'type' | 'county' | 'nodeId' | 'path' | 'subjectId' | 'data' | 'at'>
 
-/** Records what is worth telling, in the order of the events; telling an event twice tells it once. */
+/** Adds feed entries for the relevant events, in order. Idempotent per event. */
 export async function recordHappenings(ctx: Context, events: readonly Tellable[]): Promise<void> {
   const told = events.filter((event) => isTold(event.type))
   if (told.length === 0) return
@@ -62,7 +65,7 @@ const spread = (ctx: Context, which: RawBuilder<unknown>) =>
     where ${which}
     on conflict do nothing`)
 
-/** What happened at organisations that moved is from now on found under their new superiors, and no longer under the old ones. */
+/** Moves the feed entries of moved organisations from their old ancestors to their new ones. */
 export async function respread(ctx: Context, organisationIds: readonly string[]): Promise<void> {
   if (organisationIds.length === 0) return
   const theirs = sql`h.organisation_id = any(${organisationIds}::uuid[])`
@@ -73,7 +76,7 @@ export async function respread(ctx: Context, organisationIds: readonly string[])
 const shown = sql`h.id, h.at, h.type, h.organisation_id, h.organisation_name, h.trail,
   h.gathering_id, jsonb_build_object('zh', h.text_zh, 'en', h.text_en) as text`
 
-/** The newest happenings at or below an organisation, newest first. */
+/** Lists the latest entries at or below an organisation, newest first. */
 export const listHappenings = (ctx: Context, organisationId: string, limit: number): Promise<Happening[]> =>
   ctx.query(sql<Happening>`
     select ${shown} from (select number from overview.happening_at where organisation_id = ${organisationId} order by number desc limit ${limit}) a
@@ -81,19 +84,19 @@ export const listHappenings = (ctx: Context, organisationId: string, limit: numb
 
 export type Numbered = Happening & { number: number }
 
-/** Happenings at or below an organisation after one number up to another, oldest first. */
+/** Lists entries at or below an organisation with `after` < number <= `until`, oldest first. */
 export const listAfter = (ctx: Context, organisationId: string, after: number, until: number, limit: number): Promise<Numbered[]> =>
   ctx.query(sql<Numbered>`
     select a.number, ${shown} from overview.happening_at a join overview.happening h on h.number = a.number
     where a.organisation_id = ${organisationId} and a.number > ${after} and a.number <= ${until} order by a.number limit ${limit}`)
 
-/** All happenings after a number, oldest first, each with those for whom it happened. */
+/** Lists all entries after a number, oldest first. `happenedFor` has the organisations whose feeds include the entry. */
 export const listNews = (ctx: Context, after: number, limit: number): Promise<(Numbered & { happenedFor: string[] })[]> =>
   ctx.query(sql<Numbered & { happenedFor: string[] }>`
     select h.number, ${shown}, array(select organisation_id from overview.happening_at a where a.number = h.number) as "happenedFor"
     from overview.happening h where h.number > ${after} order by h.number limit ${limit}`)
 
-/** The number of the newest happening, 0 before the first. */
+/** Returns the latest entry's number, or 0 if the feed is empty. */
 export async function newest(ctx: Context): Promise<number> {
   const { number } = await ctx.get(sql<{ number: number }>`select coalesce(max(number), 0) as number from overview.happening`)
   return number

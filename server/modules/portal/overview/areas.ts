@@ -1,4 +1,4 @@
-/** An area has a head in each tree: its government, centre or station, and the party organisation that leads it. */
+/** Maps an area to its two head nodes: its agency (government, centre or station) and its leading party organisation. */
 import { agencyId } from '#modules/directory/agencies'
 import { leadsPlace } from '#modules/core/cases'
 import { reportMeasureNames, type ReportMeasure } from '#contract/portal/measures'
@@ -20,7 +20,7 @@ export interface Area {
 
 export const officeOf = (code: string): Head => ({ id: agencyId(code), county: code.slice(0, 6) })
 
-/** From the county down to this area; nothing for an area above the counties. */
+/** Returns the area codes from the county down to this area. Empty above county level. */
 const lineOf = (code: string): string[] =>
   code.slice(4, 6) === '00' ? [] : [...new Set([6, 9, 12].map((digits) => code.slice(0, digits).padEnd(12, '0')))]
 
@@ -38,8 +38,8 @@ async function readAreas(ctx: Context, code: string, parents: readonly string[])
 }
 
 /**
- * The area that this place leads, and `around` it: itself, those directly below, and those above and beside it up to its county. Nothing for a department, a firm's
- * committee, or one branch among several of a village.
+ * Finds the area that this node leads. `around` has the area, its children, and its ancestors and their children up to the county. Returns
+ * undefined for a department, a company's committee, or one of several branches in a village.
  */
 export async function ledBy(ctx: Context, node: Node): Promise<{ area: Area; around: Area[] } | undefined> {
   const { code } = await ctx.get(sql<{ code: string }>`
@@ -54,8 +54,8 @@ export const isHeadOf = ({ office, party }: Area, id: string): boolean => office
 type Figures = Record<ReportMeasure, number>
 
 /**
- * The reports of an area as far as they may be shown. Below the county a small number could point at whoever reported: it is null, and so is whatever would
- * give it away. Decided from the county downwards, and the same for every reader.
+ * Returns a lookup of report counts by area, with small counts suppressed. Below county level a small count could identify a reporter, so
+ * it is null, as is any count from which it could be derived. Computed from the county downwards, and the same for every user.
  */
 export function shownReports(
   { area, around }: { area: Area; around: readonly Area[] },
@@ -71,7 +71,7 @@ export function shownReports(
       )
       const [isShown, sum] = [!hidden.has(`${code} ${name}`), counted(code, name)]
       const hiding = hiddenAmong(isShown, sum, parts)
-      // Where what is shown makes up the sum, everybody can see that the others have none.
+      // If the visible parts add up to the total, the others are clearly zero and need no suppression.
       const isAllShown = isShown && sum === parts.reduce((all, { id, count }) => all + (hiding.has(id) ? 0 : count), 0)
       if (!isAllShown) for (const id of hiding) hidden.add(id)
     }

@@ -1,6 +1,6 @@
 /**
- * Overviews are read far more often than anything in them changes. What was counted is kept for as long as the projection says that nothing has
- * happened since: one look-up, true in every process, and nobody sees anything older than if it were counted anew.
+ * Caches overviews until the projection's position changes. Checking the position takes one query and works across processes, so a cached
+ * overview is never older than a recomputed one.
  */
 import type { z } from 'zod'
 import type { Overview } from '#contract/portal/overview'
@@ -9,10 +9,10 @@ import { dayOf } from '#rules'
 import { count, type Counted } from './read.ts'
 import { rollupsName } from './records.ts'
 
-/** A few hundred lines each at most. */
+/** Each entry has at most a few hundred rows. */
 const most = 500
 
-/** How fresh the counters are. @param lag seconds that the projection is behind */
+/** Describes how current the rollups are. @param lag the projection's lag in seconds */
 export const freshness = (ctx: Context, lag: number): z.output<typeof Overview>['asOf'] => ({
   at: ctx.now.toISOString(),
   lagMilliseconds: Math.round(lag * 1000),
@@ -23,7 +23,10 @@ export class RememberedOverviews {
   #mark: string | null = null
   #counted = new Map<string, Counted>()
 
-  /** @param month `2026-03`; the running month unless told @throws DomainError NOT_FOUND */
+  /**
+   * @param month such as `2026-03`; defaults to the current month
+   * @throws DomainError NOT_FOUND
+   */
   async get(ctx: Context, node: Node, month: string | undefined): Promise<z.output<typeof Overview>> {
     const { lag, mark } = await projectionStatus(ctx, rollupsName)
     const asOf = freshness(ctx, lag)
@@ -32,7 +35,7 @@ export class RememberedOverviews {
     if (mark === null) return { ...(await count(ctx, node, chosen)), asOf }
     if (mark !== this.#mark) [this.#mark, this.#counted] = [mark, new Map()]
     const counted = this.#counted
-    // What is shown depends on where the reader stands: the superiors above them, and who works away from their own branch.
+    // The key includes the caller's node, because the visible ancestors and floating counts depend on it.
     const key = [ctx.post.node.path, node.id, chosen, today].join(' ')
     const known = counted.get(key)
     if (known !== undefined) return { ...known, asOf }

@@ -1,10 +1,10 @@
-/** Reading what an organisation has, itself and below: a handful of index look-ups. */
+/** Reads the totals of an organisation and its descendants with a few index lookups. */
 import { type Context, sql } from '#platform'
 import type { Numbers } from './records.ts'
 
 /**
- * Numbers of these organisations with all below them over these periods, by `id period`; no row means nothing.
- * @param withCases those of procedures are many, and read only for who needs them
+ * Reads subtree totals, keyed by `id period`. A missing key means all zeros.
+ * @param withCases also reads the rollups per procedure, of which there are many
  */
 export async function countsOf(
   ctx: Context,
@@ -12,7 +12,7 @@ export async function countsOf(
   periods: readonly string[],
   withCases = false,
 ): Promise<Map<string, Numbers>> {
-  // Organisation by organisation: a list of counties beside a list of ids would be looked up in every combination.
+  // Join on (county, id) pairs. With two separate lists, PostgreSQL would look up every combination.
   const rows = await ctx.query(sql<{ key: string; numbers: Numbers }>`
     select o.id || ' ' || t.period as key, t.numbers
     from (select distinct * from unnest(${of.map(({ county }) => county)}::text[], ${of.map(({ id }) => id)}::uuid[]) as u(county, id)) o
@@ -30,6 +30,6 @@ export async function countsOf(
   return counts
 }
 
-/** Numbers of one organisation over several periods; no measure is counted over two of them. */
+/** Merges one organisation's counts for several periods. Each measure must occur in only one of them. */
 export const together = (counts: ReadonlyMap<string, Numbers>, id: string, periods: readonly string[]): Numbers =>
   Object.assign({}, ...periods.map((period) => counts.get(`${id} ${period}`)))

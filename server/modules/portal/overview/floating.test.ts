@@ -1,4 +1,4 @@
-/** Members working away: shown where nobody can be singled out, also not by opening one line after another. */
+/** Counts of floating members are suppressed where they could identify a person, also when the user drills down. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { putRegistration, takeStep } from '#contract/party-life/floating'
@@ -32,23 +32,23 @@ test('sums that are large enough are shown', async () => {
   expect(await seenBy(admin, '乙镇党委')).toEqual({ sum: 8, parts: { 丙村党支部: 8 } })
 })
 
-test('a small number is hidden together with the one that would give it away', async () => {
+test('a small count is hidden, and so is the sibling count from which it could be derived', async () => {
   expect(await seenBy(admin, '甲镇党委')).toEqual({ sum: 11, parts: { 甲村党支部: null, 乙村党支部: null } })
 })
 
-test('and opening the one that was hidden for the other’s sake does not show it', async () => {
+test('the sibling count stays hidden on its own page', async () => {
   expect((await seenBy(admin, '乙村党支部')).sum).toBeNull()
   const townAdmin = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委')
   expect((await seenBy(townAdmin, '乙村党支部')).sum).toBeNull()
 })
 
-test('in the own branch everybody knows who is away', async () => {
+test('a secretary sees the exact count of their own branch', async () => {
   for (const branch of ['甲村党支部', '乙村党支部'] as const) {
     expect((await seenBy(await testApp.signIn('BRANCH_SECRETARY', branch), branch)).sum).toBe(away[branch])
   }
 })
 
-test('whoever has looked before: each reader is shown what is theirs', async () => {
+test("the cache does not serve one user's view to a user with another scope", async () => {
   const secretary = await testApp.signIn('BRANCH_SECRETARY', '乙村党支部')
   await testApp.catchUp()
   const trailOf = async (person: Person) =>
@@ -61,8 +61,7 @@ test('whoever has looked before: each reader is shown what is theirs', async () 
   }
 })
 
-// Was: nothing said that a file had changed, and the province read 0 until the nightly repair.
-test('whoever is registered out is counted at once, and whoever has come back no more', async () => {
+test('the count changes as soon as a member departs or returns', async () => {
   const secretary = await testApp.signIn('BRANCH_SECRETARY', '丙村党支部')
   const [memberId = ''] = await testApp.addMembers('丙村党支部', 1)
   await testApp.catchUp()

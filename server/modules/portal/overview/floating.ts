@@ -1,4 +1,4 @@
-/** The number of members working away, as far as it may be shown. */
+/** Suppresses small counts of floating members. */
 import { type Context, hiddenAmong, mayShow } from '#platform'
 import { type Child, listBelow } from './children.ts'
 import { countsOf } from './counts.ts'
@@ -9,8 +9,8 @@ export type Line = readonly { id: string; county: string }[]
 const floatingOf = (counts: Awaited<ReturnType<typeof countsOf>>, id: string) => counts.get(`${id} now`)?.floating ?? 0
 
 /**
- * Ids whose number is hidden: the organisation's own and those of its children. Decided level by level from the top, since what a superior's
- * list hides must not be found by opening one of its lines.
+ * Returns the ids whose count must be hidden, among the organisation, its ancestors and their children. Works from the top down, so that a
+ * count hidden in a parent's list is also hidden on the child's own page.
  */
 export async function hiddenFloating(ctx: Context, line: Line): Promise<Set<string>> {
   const children = await listBelow(

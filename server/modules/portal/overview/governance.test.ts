@@ -1,4 +1,4 @@
-/** Given 楚雄市 with its party organisations, its offices and its residents' reports: the screen counts both trees by area, and 今天 what a post has to do with. */
+/** Case and report counts in 楚雄市: by area across the party and agency trees for the big screen, and per post for the 今天 page. */
 import { randomUUID } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -20,7 +20,7 @@ import { findDrift } from './index.ts'
 const [province, prefecture, otherTownship, thirdTownship] = ['530000000000', '532300000000', '532301101000', '532301103000']
 let testApp: TestApp
 let desks: Record<'governor' | 'mayor' | 'centre' | 'urban' | 'emergency' | 'town' | 'department' | 'committee' | 'secretary', Desk>
-/** Early in a month, so that the hours that pass stay in it. */
+/** Early in a month, so that advancing the clock stays in that month. */
 const begins = Date.parse(`${addMonths(`${dayOf(new Date()).slice(0, 7)}-01`, 1).slice(0, 7)}-12T10:00+08:00`)
 
 async function assigned(more: Parameters<typeof report>[1], category = 'E0102'): Promise<string> {
@@ -93,7 +93,7 @@ const drift = () => testApp.inside((ctx) => findDrift(ctx))
 const command = { open: 3, late: 0, opened: 3, closed: 0 }
 const branch = { open: 1, late: 0, opened: 2, closed: 1 }
 
-test('an area has the cases of both trees, whoever looks; neither a complaint nor what is voluntary is among them', async () => {
+test('an area counts cases of both trees for every user, excluding complaints and volunteer hours', async () => {
   const { governor, mayor, department } = desks
   for (const seen of [
     await board(governor),
@@ -108,7 +108,7 @@ test('an area has the cases of both trees, whoever looks; neither a complaint no
   expect((await mayor.person.refusal(getOverview, { params: { organisationId: mayor.organisationId } })).status).toBe(403)
 })
 
-test('level by level down, in the order of the areas; a committee that leads no area has its own cases only', async () => {
+test('drills down by area code, and a committee that leads no area counts only its own cases', async () => {
   const { governor, department } = desks
   const codes = (await board(governor)).below.map(({ area }) => area?.code ?? '')
   expect([codes.length, codes]).toEqual([16, codes.toSorted()])
@@ -130,11 +130,11 @@ test('level by level down, in the order of the areas; a committee that leads no 
   ])
 })
 
-test('few reports of a township are not shown, nor what would give them away, from whichever side one comes', async () => {
+test('small township report counts, and counts that would reveal them, are hidden in every view', async () => {
   const { mayor, committee } = desks
   const { below } = await board(mayor)
   const figures = (code: string) => below.find(({ area }) => area?.code === code)?.reports
-  // 14 in all, less 7 and 5, would say that the others have 2.
+  // Showing the 5 would reveal the small count: 14 - 7 - 5 = 2.
   expect([township, otherTownship, thirdTownship].map((code) => figures(code)?.received)).toEqual([7, null, null])
   expect(figures(township)).toEqual({ received: 7, open: 7, late: 0, repeated: null })
   for (const code of [township, otherTownship]) expect((await board(mayor, agencyId(code))).reports).toEqual(figures(code))
@@ -142,7 +142,7 @@ test('few reports of a township are not shown, nor what would give them away, fr
   expect((await board(mayor, agencyId(otherTownship))).below.filter(({ reports }) => reports?.received !== null)).toEqual([])
 })
 
-test('a report whose place is corrected is counted there; until its event is read that is no drift', async () => {
+test('a relocated report is counted in its new area, and its unprocessed event is not drift', async () => {
   const { id } = await report(testApp.stranger, { areaCode: thirdTownship })
   await testApp.catchUp()
   await desks.centre.take(id, 'relocate', { station: await chosen(testApp, agencyId(community)) })
@@ -152,7 +152,7 @@ test('a report whose place is corrected is counted there; until its event is rea
   expect((await board(desks.committee)).reports?.received).toBe(8)
 })
 
-test('what had minutes or hours counts as late within the minute', async () => {
+test('cases with deadlines in minutes or hours count as late after the minute job runs', async () => {
   setClock(new Date(begins + 13 * 3_600_000))
   await runJobToEnd(testApp.app, 'cases.keepMinutes')
   await testApp.catchUp()
@@ -169,7 +169,7 @@ test.each([
   ['town', ['command'], undefined],
   ['committee', ['branch'], 3],
   ['secretary', ['branch'], 3],
-] as const)('on 今天 of the %s stands what it has to do with, and each figure opens what it counted', async (who, lines, received) => {
+] as const)('今天 shows the %s their relevant counts, and each count matches its list', async (who, lines, received) => {
   const { person, organisationId } = desks[who]
   const params = { organisationId }
   const said = await today(desks[who])
@@ -181,7 +181,7 @@ test.each([
     expect([view, (await person.call(listReports, { params, query: { view } })).items.length]).toEqual([view, said.reports?.figures[view]])
 })
 
-test('a department has the cases it had a hand in; above the counties reports are only counted', async () => {
+test('a department counts the cases it handled; above county level, reports have counts but no list', async () => {
   expect((await today(desks.emergency)).systems[0]?.figures.opened).toBe(1)
   const idle = await today(await deskAt(testApp, '钱晓敏', city, 'LABOUR'))
   expect(idle.systems, 'its own line stands there before it has a case').toMatchObject([{ code: 'talent', figures: { open: 0 } }])
@@ -189,13 +189,13 @@ test('a department has the cases it had a hand in; above the counties reports ar
     expect((await today(desk)).reports).toMatchObject({ figures: { open: 15 }, opens: false })
 })
 
-test('a head sees that an office below has a case of its own, and nothing of what it says', async () => {
+test('a head sees that a subordinate office has an internal case, but not its content', async () => {
   const { person, organisationId } = desks.mayor
   const { items } = await person.call(listCases, { params: { organisationId }, query: { view: 'open', procedure: 'handover' } })
   expect(items.map(({ name, said }) => [name, said])).toEqual([['', {}]])
 })
 
-test('an installation that was counted the old way has the new counters after its upgrade', async () => {
+test('the migration backfills case and report counters without logging drift', async () => {
   const before = await board(desks.governor)
   const upgrade = await readFile(new URL('migrations/006_by_procedure.sql', import.meta.url), 'utf8')
   await testApp.inside(async (ctx) => {
@@ -210,7 +210,7 @@ test('an installation that was counted the old way has the new counters after it
   expect(await testApp.inside((ctx) => ctx.query(sql`select from overview.drift`))).toEqual([])
 })
 
-test('a system names procedures that exist, each once', () => {
+test('every system lists only existing procedures, and none is listed twice', () => {
   const kinds = systems.flatMap((system) => system.kinds)
   expect(kinds.filter((code, n) => !procedures.some((kind) => kind.code === code) || kinds.indexOf(code) !== n)).toEqual([])
 })

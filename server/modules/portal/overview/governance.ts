@@ -1,4 +1,4 @@
-/** 治理和服务: the figures of cases and reports, of an area for the screen and of an office for its 今天. */
+/** 治理和服务: case and report counts, per area for the big screen and per office for the 今天 page. */
 import type { z } from 'zod'
 import { agenciesAbove } from '#modules/directory/agencies'
 import { countHandled, figuresOf, isDepartment, isNamedBy } from '#modules/core/cases'
@@ -20,7 +20,7 @@ const isAny = (figures: Readonly<Record<string, number>>) => Object.values(figur
 const bySystem = (systems: readonly z.output<typeof SystemFigures>[]) =>
   Object.fromEntries(systems.flatMap(({ code, figures }) => (isAny(figures) ? [[code, figures]] : [])))
 
-/** Reads the numbers of now and of the running month, of this place and of others. */
+/** Reads the current and this month's counts of the node and the other heads, and returns a lookup function. */
 async function readNumbers(ctx: Context, node: Node, others: readonly Head[]): Promise<(place: Pick<Head, 'id'>) => Numbers> {
   const periods = ['now', dayOf(ctx.now).slice(0, 7)]
   const [counts, handled] = await Promise.all([
@@ -32,10 +32,13 @@ async function readNumbers(ctx: Context, node: Node, others: readonly Head[]): P
   return ({ id }) => numbers.get(id) ?? {}
 }
 
-/** Above the counties nobody has a list of reports. */
+/** Only a centre at county level or below can list its area's reports. */
 const listsReports = async (ctx: Context, node: Node) => !node.county.endsWith('00') && (await isCentre(ctx, node))
 
-/** Centres, governments and local committees have the reports of their area; every other office those of its own list. */
+/**
+ * Counts a node's cases and reports. Centres, governments and local committees count their area's reports; other offices count their own
+ * list.
+ */
 export async function casesOf(ctx: Context, node: Node): Promise<ReturnsOf<typeof countCases>> {
   const located = await locate(ctx, node)
   const government = officeOf(`${located.county}000000`)
@@ -55,14 +58,14 @@ interface Place extends Head {
   area: Area | undefined
 }
 
-/** Those directly below in the reader's own tree, each with the area it leads. */
+/** Lists the node's children in its own tree (party or agency), each with the area that it leads. */
 async function placesBelow(ctx: Context, node: Node, areas: readonly Area[]): Promise<Place[]> {
   if (isAgency(node)) return areas.map((area) => ({ ...area.office, shortName: area.name, area }))
   const children = await listBelow(ctx, [node.id])
   return children.map(({ id, county, shortName }) => ({ id, county, shortName, area: areas.find((area) => isHeadOf(area, id)) }))
 }
 
-/** Superiors from the reader's own place downwards. */
+/** Lists the node's ancestors, from the caller's node downwards. */
 async function superiorsSeen(ctx: Context, node: Node): Promise<Pick<Node, 'id' | 'name'>[]> {
   if (node.id === ctx.post.node.id) return []
   const line = (await agenciesAbove(ctx, node.path))?.toReversed() ?? ancestorsOf(node.path, await superiorsOf(ctx, [node.path]))

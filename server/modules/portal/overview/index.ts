@@ -1,4 +1,4 @@
-/** The overview: rollups that every screen reads instead of counting, and what just happened. */
+/** Precomputed counts (rollups) for dashboards, and the activity feed. */
 import type { Module } from '#platform'
 import { jobs } from './reconcile.ts'
 import { rollups } from './projection.ts'

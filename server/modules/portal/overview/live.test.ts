@@ -1,4 +1,4 @@
-/** Those who follow an organisation hear what happens below it: at once, everything once, nothing from elsewhere, also after a cut. */
+/** The live activity stream (SSE) delivers each entry in scope exactly once, also after a reconnect. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { z } from 'zod'
@@ -16,7 +16,7 @@ let recorders: Record<string, [recorder: Person, secretary: Person]>
 
 type Said = z.output<typeof Happening>
 
-/** One open stream: what it said, and how to wait for more. */
+/** An SSE client that collects the entries it receives. */
 class Stream {
   readonly heard: (Said & { number: string })[] = []
   ended = false
@@ -51,13 +51,13 @@ class Stream {
         this.#told()
       }
     } catch {
-      // Cut by the house or by the test itself.
+      // The server or the test closed the connection.
     }
     this.ended = true
     this.#told()
   }
 
-  /** Waits until this is so. */
+  /** Waits until the condition is true. */
   async until(holds: (stream: Stream) => boolean): Promise<void> {
     while (!holds(this)) {
       const told = new Promise<void>((resolve) => {
@@ -67,7 +67,7 @@ class Stream {
     }
   }
 
-  /** Waits for the happening of this gathering and kind. */
+  /** Waits for an entry of this type about the gathering. */
   async hears(gatheringId: string, what: string): Promise<void> {
     await this.until((s) => s.heard.some((said) => said.gatheringId === gatheringId && said.type === `meetings.gathering.${what}`))
   }
@@ -98,7 +98,7 @@ beforeAll(async () => {
 })
 afterAll(() => (closed ? undefined : testApp.close()))
 
-test('who hears of it and looks sees the new numbers', async () => {
+test('the overview has the new numbers by the time an entry arrives', async () => {
   const params = { organisationId: testApp.node('省委').id }
   const before = await admin.call(getOverview, { params })
   const stream = await Stream.open(admin, '省委')
@@ -112,7 +112,7 @@ test('who hears of it and looks sees the new numbers', async () => {
   stream.cut()
 })
 
-test('after a cut the stream goes on where it was, nothing lost and nothing twice', async () => {
+test('after a reconnect the stream resumes without gaps or duplicates', async () => {
   const whole = await Stream.open(admin, '省委')
   let part = await Stream.open(admin, '省委')
   const heard: string[] = []
@@ -131,7 +131,7 @@ test('after a cut the stream goes on where it was, nothing lost and nothing twic
   part.cut()
 })
 
-test('a number nobody gave out begins with what comes next', async () => {
+test('an unknown Last-Event-ID starts the stream at the next entry', async () => {
   const stream = await Stream.open(admin, '省委', '999999999')
   const gatheringId = await hold('甲村党支部')
   await stream.hears(gatheringId, 'confirmed')
@@ -139,7 +139,7 @@ test('a number nobody gave out begins with what comes next', async () => {
   stream.cut()
 })
 
-test('nothing is heard from another part of the tree', async () => {
+test("entries outside the subscriber's scope are not delivered", async () => {
   const other = await testApp.signIn('ORG_DEPARTMENT', '乙县委')
   const [everything, part] = [await Stream.open(admin, '省委'), await Stream.open(other, '乙县委', '0')]
   await everything.hears(await hold('甲村党支部'), 'confirmed')
@@ -151,11 +151,11 @@ test('nothing is heard from another part of the tree', async () => {
   part.cut()
 })
 
-test('what another process wrote is heard too', async () => {
+test('delivers events written by another process', async () => {
   const stream = await Stream.open(admin, '省委')
   const node = testApp.node('丙村党支部')
   const id = randomUUID()
-  // Straight through the platform, as a node without followers would: nobody in the web process is told of the commit.
+  // Emit directly, as another process would, so that the web process gets no in-process signal.
   await transact(testApp.app.jobsPool, async (ctx) => {
     ctx.emit({ type: 'organisations.organisation.renamed', county: node.county, nodeId: node.id, path: node.path, subjectId: id })
   })
@@ -164,7 +164,7 @@ test('what another process wrote is heard too', async () => {
   stream.cut()
 })
 
-test('when the house closes, streams end and the house does not wait for them', async () => {
+test('closing the app ends open streams without waiting for clients', async () => {
   const streams = await Promise.all([Stream.open(admin, '省委'), Stream.open(admin, '甲县委')])
   await testApp.close()
   closed = true

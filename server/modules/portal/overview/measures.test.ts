@@ -1,4 +1,4 @@
-/** A number opens what it counted: whatever the overview says, the list of its measure has as many records, page by page. */
+/** Every count in the overview must equal the number of records in its drill-down list. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { dutyStates, listDuties, summariseDuties } from '#contract/party-life/duties'
@@ -18,7 +18,7 @@ import { runJobToEnd } from '../../../test/passTime.ts'
 let testApp: TestApp
 const today = dayOf(new Date())
 const month = today.slice(0, 7)
-/** Long enough ago that what was not done is missed. */
+/** A month old enough for its unmet duties to count as missed. */
 const past = addMonths(`${month}-01`, -2).slice(0, 7)
 const daysSince = (day: string) => (Date.parse(today) - Date.parse(day)) / 86_400_000
 const levels = ['省委', '甲县委', '甲镇党委', '甲村党支部'] as const
@@ -27,7 +27,7 @@ const viewers = new Map<string, Person>()
 const places = ['532530000000', '532530102000'] as const
 const heads = new Map<string, Person>()
 
-/** Something that a member asks of their branch; so many are lent the room. */
+/** Opens room-loan cases at a branch and approves the first `lent` of them. */
 async function askBranch(branch: string, asked: number, lent: number): Promise<void> {
   const [memberId = ''] = await testApp.addMembers(branch, 1)
   const [member, recorder] = [await testApp.signIn('MEMBER', branch, { memberId }), await testApp.signIn('RECORDER', branch)]
@@ -42,7 +42,7 @@ async function askBranch(branch: string, asked: number, lent: number): Promise<v
   }
 }
 
-/** Somebody who is old enough has a card at once; somebody who is not waits for the counter. */
+/** Opens senior-card cases. Applicants who are old enough are approved at once; the other cases stay open. */
 async function askOffices(): Promise<void> {
   await testApp.inside(async (ctx) => {
     await areas.seed?.(ctx, testApp.app.services)
@@ -68,7 +68,7 @@ async function askOffices(): Promise<void> {
   }
 }
 
-/** Some were opened and closed long ago, and of some the promised day has passed. */
+/** Backdates some cases, so that some closed in a past month and some are overdue. */
 async function letCasesAge(): Promise<void> {
   await testApp.inside((ctx) =>
     ctx.query(sql`
@@ -90,10 +90,10 @@ beforeAll(async () => {
     await registerMembers(secretary, branch, 6, { mobility: 'FLOW_OUT', flowDestination: '浙江' })
     await registerMembers(secretary, branch, 1, { stage: 'PROBATIONARY', fullMemberOn: null })
     await registerMembers(secretary, branch, 2, { stage: 'APPLICANT', membership: 'NONE', joinedOn: null, fullMemberOn: null })
-    // One still owes this month's: nothing else ends in every month.
+    // Leave one branch's theme day due. It is the only duty that ends in every month.
     if (name !== '丙村党支部') await holdThemeDay(recorder, secretary, branch, 1)
     if (name !== '乙村党支部') await holdThemeDay(recorder, secretary, branch, 1, earlierToday(daysSince(`${past}-15`)))
-    // Nobody came: on record, and valid as nothing.
+    // A gathering with no attendees is recorded but meets no duty.
     await holdThemeDay(recorder, secretary, branch, 12)
     await beginThemeDay(recorder, branch)
   }
@@ -113,7 +113,7 @@ beforeAll(async () => {
 })
 afterAll(() => testApp.close())
 
-/** What the list of a measure adds up to, a few records a page. */
+/** Pages through a measure's list and returns its total. */
 async function opened(person: Person, name: MeasureName, asked: Asked): Promise<number> {
   const { operation, params, query, adds } = measures[name].lists(asked)
   let sum = 0
@@ -130,9 +130,9 @@ async function opened(person: Person, name: MeasureName, asked: Asked): Promise<
 }
 
 describe.each(levels)('at %s', (name) => {
-  test.each([month, past])('every number of %s opens as many records as it said', async (asked) => {
+  test.each([month, past])('every count for %s matches its list', async (asked) => {
     const person = viewers.get(name)
-    if (person === undefined) throw new Error('nobody looks')
+    if (person === undefined) throw new Error('no signed-in user for this node')
     const organisationId = testApp.node(name).id
     const overview = await person.call(getOverview, { params: { organisationId }, query: { month: asked } })
     const said = Object.fromEntries(measureNames.map((measure) => [measure, overview.measures[measure]]))
@@ -144,7 +144,7 @@ describe.each(levels)('at %s', (name) => {
       ),
     )
     expect(found).toEqual(said)
-    // The share of duties that are met opens those it is a share of.
+    // The denominator of the duty completion rate matches its list too.
     const query = { endsIn: asked, state: 'ASKED', reach: 'below', limit: 200 } as const
     const all = await person.call(listDuties, { params: { organisationId }, query })
     const { dutiesMet, dutiesDue, dutiesMissed } = overview.measures
@@ -152,9 +152,9 @@ describe.each(levels)('at %s', (name) => {
   })
 })
 
-test.each([...places, ...levels])('every number of cases at %s opens as many as it said, those below among them', async (place) => {
+test.each([...places, ...levels])('every case count at %s matches its list, including subordinates', async (place) => {
   const person = heads.get(place) ?? viewers.get(place)
-  if (person === undefined) throw new Error('nobody looks')
+  if (person === undefined) throw new Error('no signed-in user for this node')
   const params = { organisationId: heads.has(place) ? agencyId(place) : testApp.node(place).id }
   const { systems } = await person.call(countCases, { params })
   expect(systems.map(({ code }) => code)).toEqual([heads.has(place) ? 'services' : 'branch'])
@@ -166,11 +166,11 @@ test.each([...places, ...levels])('every number of cases at %s opens as many as 
   expect(Math.min(...Object.values(systems[0]?.figures ?? {})), 'each was counted').toBeGreaterThan(0)
 })
 
-test('and the numbers of cases are what the records say, for offices too', async () => {
+test('case counts have no drift, also for agencies', async () => {
   expect(await testApp.inside((ctx) => findDrift(ctx))).toEqual([])
 })
 
-test('every number of the duties page opens as many duties', async () => {
+test('every count on the duties page matches its list', async () => {
   const person = viewers.get('甲镇党委')
   const params = { organisationId: testApp.node('甲镇党委').id }
   const items = (await person?.call(summariseDuties, { params }))?.items ?? []
@@ -185,7 +185,7 @@ test('every number of the duties page opens as many duties', async () => {
   expect(found).toEqual(said)
 })
 
-test('and each measure was counted somewhere, or the test would say nothing of it', async () => {
+test('the test data gives every measure a non-zero count', async () => {
   const person = viewers.get('省委')
   const seen = await Promise.all(
     [month, past].map(async (asked) =>

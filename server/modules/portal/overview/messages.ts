@@ -1,13 +1,13 @@
-/** What happened, in one sentence. Nobody is named. */
+/** One-sentence messages for the activity feed. They never name a person. */
 import { segmentKinds } from '#contract/party-life/meetings'
 import type { AboutGathering } from '#modules/party-life/meetings'
 import type { Event, LocalizedText } from '#platform'
 import { within } from '#rules'
 
-/** What is known about an event when it is told. */
+/** The data needed to describe an event. */
 export interface Told {
   event: Pick<Event, 'type' | 'data'>
-  /** Everyday name of the organisation. */
+  /** The organisation's short name. */
   name: string
   gathering: AboutGathering | undefined
   /** Names of other organisations by id. */
@@ -16,7 +16,7 @@ export interface Told {
 
 const said = (zh: string, en: string): LocalizedText => ({ zh, en })
 
-/** `主题党日、党课“学习新党章”`; the title alone is enough where it says the kind. */
+/** Formats a gathering as `主题党日、党课“学习新党章”`. The Chinese omits kinds that the title already contains. */
 function titled(gathering: AboutGathering | undefined): LocalizedText {
   if (gathering === undefined) return said('活动', 'a gathering')
   const kinds = gathering.kinds.filter((kind) => !gathering.title.includes(segmentKinds.words[kind].zh))
@@ -54,12 +54,15 @@ const tellers: Record<string, Teller> = {
   'organisations.organisation.dissolved': ({ name }) => said(`${name}撤销`, `${name} was dissolved`),
 }
 
-/** Is this one of the things that are told? */
+/** Checks whether events of this type appear in the feed. */
 export const isTold = (type: string): boolean => type in tellers
 
-/** The sentence. @throws Error for a type that is not told */
+/**
+ * Formats an event's message.
+ * @throws Error if the type does not appear in the feed
+ */
 export function sentenceOf(told: Told): LocalizedText {
   const teller = tellers[told.event.type]
-  if (teller === undefined) throw new Error(`${told.event.type} is not told`)
+  if (teller === undefined) throw new Error(`${told.event.type} has no feed message`)
   return teller(told, titled(told.gathering))
 }

@@ -1,4 +1,4 @@
-/** A branch holds a meeting and every superior counts it; whatever happens to the tree, sums stay what the records say. */
+/** Rollups count a branch's meetings at every ancestor, and stay equal to the records when the tree changes. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { putChange } from '#contract/directory/organisations'
@@ -18,7 +18,7 @@ const today = dayOf(new Date())
 const month = today.slice(0, 7)
 const people = new Map<string, Person>()
 
-/** The person in this post, signed in once. */
+/** Returns a cached, signed-in user with this post. */
 async function who(role: 'BRANCH_SECRETARY' | 'RECORDER' | 'ORG_DEPARTMENT' | 'COMMITTEE_ADMIN', at: string): Promise<Person> {
   const known = people.get(`${role} ${at}`)
   if (known !== undefined) return known
@@ -69,8 +69,8 @@ beforeAll(async () => {
 })
 afterAll(() => testApp.close())
 
-describe('a gathering that is confirmed', () => {
-  test('is counted by the branch and by each of its superiors, once, and by nobody else', async () => {
+describe('a gathering', () => {
+  test('is counted once by its branch and each ancestor when confirmed, and nowhere else', async () => {
     const line = ['甲村党支部', '甲镇党委', '甲县委', '省委']
     const before = await Promise.all([...line, '乙县委'].map((name) => overviewOf(name)))
     await hold('甲村党支部', 1)
@@ -93,7 +93,7 @@ describe('a gathering that is confirmed', () => {
     expect(await drift()).toEqual([])
   })
 
-  test('says how fresh the numbers are and where they come from', async () => {
+  test('shows as lag until the projection has processed it', async () => {
     await hold('乙村党支部')
     const behind = await overviewOf('省委')
     expect(behind.asOf.source).toBe('overview.rollups')
@@ -105,7 +105,7 @@ describe('a gathering that is confirmed', () => {
     expect(measures.gatherings).toBe(behind.measures.gatherings + 1)
   })
 
-  test('that is only begun counts for today and not for the month', async () => {
+  test('counts for today but not for the month while it is unconfirmed', async () => {
     const before = await overviewOf('乙县委')
     await begin('丙村党支部')
     await testApp.catchUp()
@@ -132,8 +132,8 @@ describe('duties', () => {
   })
 })
 
-describe('what just happened', () => {
-  test('is told in a sentence, newest first, only for what is below', async () => {
+describe('the activity feed', () => {
+  test('lists one message per event, newest first, for the subtree only', async () => {
     await hold('丙村党支部', 2)
     await testApp.catchUp()
     const secretary = await who('BRANCH_SECRETARY', '丙村党支部')
@@ -158,8 +158,8 @@ describe('what just happened', () => {
   })
 })
 
-describe('outside one’s own part of the tree', () => {
-  test('there is nothing to be found', async () => {
+describe("outside the caller's scope", () => {
+  test('the overview and the feed return 404', async () => {
     const admin = await who('ORG_DEPARTMENT', '甲县委')
     for (const operation of [getOverview, listHappenings]) {
       const refusal = await admin.refusal(operation, { params: { organisationId: testApp.node('乙县委').id } })
@@ -170,7 +170,7 @@ describe('outside one’s own part of the tree', () => {
   })
 })
 
-test('a month nobody lived in is refused at its field; the first one that may be asked shows the year before it', async () => {
+test('rejects a month outside 1900–2199, and returns a full series for the earliest month', async () => {
   const admin = await who('ORG_DEPARTMENT', '甲县委')
   const params = { organisationId: testApp.node('甲县委').id }
   for (const wrong of ['0000-10', '1899-12', '2200-01']) {
@@ -183,12 +183,12 @@ test('a month nobody lived in is refused at its field; the first one that may be
   expect(series.at(0)?.month).toBe('1899-02')
 })
 
-describe('an organisation that moves', () => {
+describe('a change of the tree', () => {
   /** The last day of the month before this one. */
   const daysAgo = Number(today.slice(8))
   const past = addDays(today, -daysAgo).slice(0, 7)
 
-  test('takes what is counted now and its happenings along, and leaves the past months where they were counted', async () => {
+  test('a move transfers current counts and feed entries, and leaves past months with the old parent', async () => {
     await hold('甲村党支部', 1, daysAgo)
     await testApp.catchUp()
     await testApp.catchUp()
@@ -219,7 +219,7 @@ describe('an organisation that moves', () => {
     expect(await drift()).toEqual([])
   })
 
-  test('and one that is merged leaves its record where it stood', async () => {
+  test('a merge keeps the member and gathering totals, and marks the merged branch as ended', async () => {
     const before = await overviewOf('乙县委')
     await decide('乙村党支部', { kind: 'MERGE', into: testApp.node('甲村党支部').id })
     await testApp.catchUp()
@@ -231,21 +231,20 @@ describe('an organisation that moves', () => {
       gatherings: before.measures.gatherings,
     })
     expect((await overviewOf('甲村党支部')).measures.members).toBe(10)
-    // Was: a tile among the living ones that said "no branches yet".
     const { children } = await overviewOf('甲镇党委')
     expect(children.map(({ name, ended }) => [name, ended])).toContainEqual(['乙村党支部', true])
     expect(await drift()).toEqual([])
   })
 })
 
-describe('an overview that was read before', () => {
+describe('the overview cache', () => {
   const gatherings = async () => (await overviewOf('省委')).measures.gatherings
   const addThree = (ctx: Context) =>
     ctx.query(sql`
       update overview.rollup set value = value + 3
       where organisation_id = ${testApp.node('省委').id} and period = ${month} and measure = 'gatherings'`)
 
-  test('is remembered while nothing happens, and counted again after any event and any repair', async () => {
+  test('serves cached counts until an event or a repair invalidates them', async () => {
     await testApp.catchUp()
     const before = await gatherings()
     await testApp.inside(addThree)
@@ -258,7 +257,7 @@ describe('an overview that was read before', () => {
     expect(await gatherings()).toBe(before + 1)
   })
 
-  test('shows a new name at once, before any event is read', async () => {
+  test('shows a new name before the event is processed', async () => {
     await testApp.catchUp()
     await overviewOf('甲县委')
     await decide('甲县委', { kind: 'RENAME', name: '中共甲县委员会', shortName: '甲县县委' })
@@ -267,8 +266,8 @@ describe('an overview that was read before', () => {
   })
 })
 
-describe('rollups that are wrong', () => {
-  test('are found, repaired, and written down', async () => {
+describe('reconciliation', () => {
+  test('finds, repairs and logs wrong rollups', async () => {
     const id = testApp.node('甲镇党委').id
     await testApp.inside(async (ctx) => {
       await ctx.query(
@@ -292,7 +291,7 @@ describe('rollups that are wrong', () => {
     expect(await testApp.inside((ctx) => reconcile(ctx))).toEqual([])
   })
 
-  test('are not taken for wrong while events wait to be read', async () => {
+  test('does not report unprocessed events as drift', async () => {
     await hold('甲村党支部')
     expect(await drift()).toEqual([])
     expect(await testApp.inside((ctx) => reconcile(ctx))).toEqual([])
@@ -300,7 +299,7 @@ describe('rollups that are wrong', () => {
     expect(await drift()).toEqual([])
   })
 
-  test('and rebuilt from the records they are the same as kept step by step', async () => {
+  test('a rebuild gives the same rollups as incremental updates', async () => {
     const before = await kept()
     await rebuild(testApp.app.jobsPool, rollups)
     const after = await kept()
@@ -310,8 +309,8 @@ describe('rollups that are wrong', () => {
   })
 })
 
-describe('history that was put in without events', () => {
-  test('is counted and its latest is told', async () => {
+describe('data seeded without events', () => {
+  test('is counted, and its latest gatherings appear in the feed', async () => {
     const before = await kept()
     await testApp.inside(async (ctx) => {
       for (const table of ['own', 'rollup', 'place', 'happening_at', 'happening'])

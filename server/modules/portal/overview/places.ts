@@ -1,24 +1,29 @@
-/** Who stands under whom: party organisations through their history, and the offices of the government in a tree of their own. */
+/**
+ * Queries for `overview.place`, which stores each node's ancestors: over time for party organisations, and in a separate tree for agencies.
+ */
 import { agenciesOf, agencyPlacesOf } from '#modules/directory/agencies'
 import { countedAt } from '#modules/core/cases'
 import { organisationsOf, placesOf as organisationPlacesOf } from '#modules/directory/organisations'
 import { type Context, type Event, type RawBuilder, sql } from '#platform'
 import { reportsCountedAt } from '#modules/public-services/reports'
 
-/** SQL: rows of `overview.place` as they should be. @param among a relation of ids, undefined for all */
+/** SQL: the expected rows of `overview.place`. @param among a relation of ids, or undefined for all */
 export const placesOf = (among: RawBuilder<unknown> | undefined, agencies = among): RawBuilder<unknown> => sql`
   select * from (${organisationPlacesOf(among)}) o union all select * from (${agencyPlacesOf(agencies)}) a`
 
-/** SQL: the same for the reconciliation. There are offices by the ten thousand, made without an event: they are placed when something is first counted there. */
+/**
+ * SQL: the expected rows for reconciliation. Tens of thousands of agencies are created without events, so an agency gets a row only when it
+ * first has a count.
+ */
 export const placesExpected = placesOf(undefined, sql`select organisation_id from overview.place`)
 
-/** SQL: `county` and `organisation_id` of all of one county. */
+/** SQL: `county` and `organisation_id` of every organisation and agency in a county. */
 export const countedIn = (county: string): RawBuilder<unknown> => sql`${organisationsOf(county)} union all ${agenciesOf(county)}`
 
-/** Is the subject of this event a case? */
+/** Checks whether the event's subject is a case. */
 export const isOfCase = ({ type }: Pick<Event, 'type'>): boolean => type.startsWith('cases.') || type.startsWith('ratings.')
 
-/** Where the cases and reports of these events are counted, and the day from which on. */
+/** Returns the nodes at which these events' cases and reports are counted, each with the first affected day. */
 export async function placesOfCases(ctx: Context, events: readonly Pick<Event, 'type' | 'subjectId' | 'data'>[]) {
   const ofCases = events.filter(isOfCase)
   if (ofCases.length === 0) return []

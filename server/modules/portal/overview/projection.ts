@@ -1,4 +1,7 @@
-/** From events to what they touch: an event says whose numbers to look at again; only sign-ins, which come by the thousand, are added up. */
+/**
+ * The rollup projection. An event selects the organisations and periods to recount. Only sign-ins, which arrive by the thousand, are added
+ * incrementally.
+ */
 import { aboutGatherings, signedIn } from '#modules/party-life/meetings'
 import { type Context, type Event, type Projection } from '#platform'
 import { addDays, addMonths, dayOf } from '#rules'
@@ -9,16 +12,16 @@ import { type Added, fill, followRekeyed, forgetRemoved, replaceBelow, settle, t
 
 const id = (value: unknown): string[] => (typeof value === 'string' ? [value] : [])
 
-/** Organisations of the event besides the one it happened at; they are of the same county, but for the branch that a member has left. */
+/** Returns the other organisations that an event affects. They are in the same county, except possibly the branch that a member left. */
 const alsoAbout = ({ data }: Event) => [...id(data.from), ...id(data.into), ...id(data.newId)]
 
-/** Changes of the tree that put organisations under other superiors. */
+/** Events that change an organisation's ancestors. */
 const places = new Set(['organisations.organisation.created', 'organisations.organisation.moved'])
 
-/** Steps of a gathering that has not begun: it is counted nowhere yet. */
+/** Events of gatherings that have not started and so affect no count. */
 const countsNothing = new Set(['planned', 'postponed', 'cancelled', 'notified'].map((step) => `meetings.gathering.${step}`))
 
-/** Steps that leave a gathering on its day; any other may have moved it. */
+/** Events that cannot change a gathering's date. Any other event may have changed it. */
 const keepsItsDay = new Set(['rollCalled', 'signed', 'confirmed', 'amended', 'archived'].map((step) => `meetings.gathering.${step}`))
 
 function monthsSince(ctx: Context, day: string): string[] {
@@ -40,7 +43,7 @@ async function touchedBy(ctx: Context, events: readonly Event[]): Promise<Touche
   const touch = (county: string, organisationId: string, ...periods: string[]) => {
     for (const period of periods) found.set(`${organisationId} ${period}`, { county, organisationId, period })
   }
-  // A case that goes on after its end may end in another month. Its own month is named too, in case the clock was set back.
+  // A reopened case may close in another month. Always include its first month, in case the clock was set back.
   for (const { county, organisationId, since } of await placesOfCases(ctx, events))
     touch(county, organisationId, 'now', since.slice(0, 7), ...monthsSince(ctx, since))
   for (const event of events) {
@@ -66,7 +69,7 @@ async function touchedBy(ctx: Context, events: readonly Event[]): Promise<Touche
   return [...found.values()]
 }
 
-/** Sign-ins by organisation and the day they count on, if that day is still kept. */
+/** Counts sign-in events per organisation and day, skipping days older than the daily rows' retention. */
 function signInsIn(ctx: Context, events: readonly Event[]): Added[] {
   const first = firstDayKept(ctx)
   const found = new Map<string, Added>()

@@ -1,4 +1,4 @@
-/** The overview of one organisation: itself, those directly below, twelve months, today. */
+/** Builds an organisation's overview: its counts, its children's counts, a twelve-month series and today's activity. */
 import type { z } from 'zod'
 import type { Measures, Overview } from '#contract/portal/overview'
 import { type MeasureName, measureNames } from '#contract/portal/measures'
@@ -13,7 +13,7 @@ import type { Numbers } from './records.ts'
 const monthsShown = 12
 const branchKinds: readonly Kind[] = ['BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'FLOATING_ORG']
 
-/** Every measure, 0 where nothing is counted. */
+/** Returns every measure, with 0 for missing ones. */
 const measuresOf = (numbers: Numbers, hidesFloating: boolean): z.output<typeof Measures> => ({
   ...(Object.fromEntries(measureNames.map((name) => [name, numbers[name] ?? 0])) as Record<MeasureName, number>),
   ...(hidesFloating && { floating: null }),
@@ -26,7 +26,7 @@ function daysBefore(today: string): string[] {
   return Array.from({ length: Number(today.slice(8)) }, (_, n) => `${month}-${String(n + 1).padStart(2, '0')}`).filter((day) => day <= last)
 }
 
-/** Where the figures of this month stood a month ago. */
+/** Returns last month's totals up to the same day of the month, for comparison. */
 function sameDay(counts: ReadonlyMap<string, Numbers>, id: string, today: string): z.output<typeof Overview>['sameDay'] {
   const days = daysBefore(today)
   const sum = (name: MeasureName) => days.reduce((all, day) => all + (counts.get(`${id} ${day}`)?.[`day.${name}`] ?? 0), 0)
@@ -42,10 +42,14 @@ function sameDay(counts: ReadonlyMap<string, Numbers>, id: string, today: string
   }
 }
 
-/** Everything but how fresh it is, which is asked each time (`cache.ts`). */
+/** The cacheable part of an overview. `cache.ts` adds `asOf` for each request. */
 export type Counted = Omit<z.output<typeof Overview>, 'asOf'>
 
-/** @param chosen the month, `2026-03` @throws DomainError NOT_FOUND */
+/**
+ * Builds the overview for a month.
+ * @param chosen such as `2026-03`
+ * @throws DomainError NOT_FOUND
+ */
 export async function count(ctx: Context, node: Node, chosen: string): Promise<Counted> {
   const today = dayOf(ctx.now)
   const months = Array.from({ length: monthsShown }, (_, n) => addMonths(`${chosen}-01`, n - monthsShown + 1).slice(0, 7))
@@ -57,7 +61,7 @@ export async function count(ctx: Context, node: Node, chosen: string): Promise<C
   ])
   const line = ancestorsOf(node.path, superiors)
   const [below, hidden] = await Promise.all([countsOf(ctx, children, [today, 'now', chosen]), hiddenFloating(ctx, [...line, node])])
-  // In the branch itself everybody knows who is away.
+  // A branch already knows its own floating members, so their count is not hidden from it.
   const isOwn = ctx.post.node.id === node.id && branchKinds.includes(organisation.kind)
   return {
     organisationId: node.id,
@@ -68,7 +72,7 @@ export async function count(ctx: Context, node: Node, chosen: string): Promise<C
     month: chosen,
     trail: line.filter((superior) => ctx.scope.contains(superior.path)).map(({ id, name }) => ({ id, name })),
     measures: measuresOf(together(own, node.id, [today, 'now', chosen]), hidden.has(node.id) && !isOwn),
-    // What ended without having done anything is not worth a line.
+    // Omit dissolved children that have no counts in this month.
     children: children
       .filter(({ id, ended }) => !ended || below.has(`${id} ${chosen}`))
       .map((child) => ({
@@ -79,7 +83,7 @@ export async function count(ctx: Context, node: Node, chosen: string): Promise<C
         areaCode: child.areaCode,
         children: child.children,
         ended: child.ended,
-        // What stands elsewhere by now has its months here, but its members there.
+        // A child that has moved away shows only that month's counts. Its current counts belong to its new parent.
         measures: measuresOf(
           together(below, child.id, child.stays ? [today, 'now', chosen] : [chosen]),
           !child.stays || hidden.has(child.id),

@@ -1,4 +1,6 @@
-/** Whatever branches do and however the tree changes, in whatever order it is read: rollups equal the records, and past months stay where they were. */
+/**
+ * Property test: after any sequence of meetings, tree changes and projection runs, rollups equal the records and past months are unchanged.
+ */
 import { randomUUID } from 'node:crypto'
 import fc from 'fast-check'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -29,13 +31,13 @@ const today = dayOf(new Date())
 
 const staff = (branch: string) => people.get(branch) ?? []
 
-/** Something that may happen; a refusal (already there, already ended) is as good as an answer. @returns gatherings confirmed */
+/** One random step. The API may reject it (for example, already moved or dissolved), which is a valid outcome. */
 type Step =
   | { what: 'hold'; branch: string; absent: number; daysAgo: number }
   | { what: 'begin'; branch: string }
   | { what: 'sign in'; branch: string; who: number }
   | { what: 'register'; branch: string; count: number }
-  /** Watched: what was counted in the months before it must be the same afterwards. */
+  /** With `watched`, the test checks that the move leaves earlier months unchanged. */
   | { what: 'move'; name: string; under: string; daysAgo: number; watched: boolean }
   | { what: 'merge'; branch: string; into: string }
   | { what: 'split'; branch: string }
@@ -57,7 +59,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
       what: fc.constant('move' as const),
       name: fc.constantFrom(...branches, '甲镇党委', '乙镇党委'),
       under: fc.constantFrom(...towns),
-      // Later ones first, so that not all that come after are refused as too early.
+      // Older dates come first, so that later moves are not all rejected as too early.
       daysAgo: fc.constantFrom(70, 45, 38, 0),
       watched: fc.boolean(),
     }),
@@ -84,10 +86,10 @@ async function memberIds(name: string): Promise<string[]> {
   return rows.map((row) => row.id)
 }
 
-/** The gathering begun last, by branch. */
+/** The most recently started gathering of each branch. */
 const begun = new Map<string, { organisationId: string; gatheringId: string }>()
 
-/** Somebody on the roster scans the code on the wall. */
+/** Signs in a member of the roster with the displayed code. */
 async function signIn(name: string, who: number): Promise<void> {
   const params = begun.get(name)
   const [recorder] = staff(name)
@@ -111,7 +113,7 @@ const fillAgain = () =>
 
 async function take(one: Step): Promise<number> {
   if (one.what === 'read') await testApp.catchUp()
-  // A rebuild while events are unread: what was filled from the records is not added again when they are read.
+  // Rebuild while events are unprocessed. Processing them later must not count their records twice.
   else if (one.what === 'rebuild') await fillAgain()
   else if (one.what === 'sign in') await signIn(one.branch, one.who)
   else if (one.what === 'register') await testApp.addMembers(one.branch, one.count)
@@ -132,7 +134,7 @@ async function take(one: Step): Promise<number> {
   } else {
     const [recorder, secretary] = staff(one.branch)
     if (recorder === undefined || secretary === undefined || (await memberIds(one.branch)).length === 0) return 0
-    // Members follow a branch that moved a moment later; no meeting begins within that moment.
+    // A projection updates the members of a moved branch. Run it before starting a meeting.
     await catchUp(
       testApp.app.jobsPool,
       testApp.app.projections.filter(({ name }) => name === 'members.followBranches'),
@@ -157,7 +159,7 @@ async function rollupsBefore(month: string): Promise<object[]> {
   return some(rows)
 }
 
-/** Gatherings by `organisation month`, added up one by one for whoever was above on the last day of the month. */
+/** Reference implementation: counts gatherings by `organisation month`, using the ancestors on the last day of each month. */
 async function addedUp(): Promise<Map<string, number>> {
   const [steps, held] = await testApp.inside(async (ctx) => [
     await ctx.query(sql<{ id: string; from: string; above: string | null }>`
@@ -176,7 +178,7 @@ async function addedUp(): Promise<Map<string, number>> {
   return sums
 }
 
-/** What the overview says for each organisation of the tree and each month must be this, and a superior the sum of those it lists. */
+/** Checks that the overview equals `sums` for every organisation and month, and that each parent equals the sum of its children. */
 async function compare(sums: ReadonlyMap<string, number>): Promise<void> {
   for (const name of [...towns, '省委']) {
     const params = { organisationId: testApp.node(name).id }
@@ -192,7 +194,7 @@ async function compare(sums: ReadonlyMap<string, number>): Promise<void> {
 
 const drift = () => testApp.inside((ctx) => findDrift(ctx))
 
-/** Gatherings the province counts over all months that have any. */
+/** Returns the province's total of gatherings over the series. */
 async function counted(): Promise<number> {
   const overview = await admin.call(getOverview, { params: { organisationId: testApp.node('省委').id } })
   return overview.series.reduce((sum, month) => sum + month.gatherings, 0)
@@ -210,32 +212,36 @@ beforeAll(async () => {
 })
 afterAll(() => testApp.close())
 
-test('after any sequence of gatherings, registrations, moves, splits and readings', { timeout: 240_000 }, async () => {
-  let held = 0
-  await fc.assert(
-    fc.asyncProperty(fc.array(step, { minLength: 3, maxLength: 10 }), async (steps) => {
-      for (const one of steps) {
-        held += await take(one)
-        // Before everything is read: what waits is lag, not drift.
+test(
+  'rollups match the records after any sequence of gatherings, registrations, moves, splits and projection runs',
+  { timeout: 240_000 },
+  async () => {
+    let held = 0
+    await fc.assert(
+      fc.asyncProperty(fc.array(step, { minLength: 3, maxLength: 10 }), async (steps) => {
+        for (const one of steps) {
+          held += await take(one)
+          // Unprocessed events are lag, not drift.
+          expect(await drift()).toEqual([])
+        }
+        await testApp.catchUp()
         expect(await drift()).toEqual([])
-      }
-      await testApp.catchUp()
-      expect(await drift()).toEqual([])
-      expect(await counted()).toBe(held)
-      await compare(await addedUp())
-    }),
-    { numRuns: 8, endOnFailure: true },
-  )
-  const day = `${addMonths(`${today.slice(0, 7)}-01`, -1).slice(0, 7)}-01`
-  const kept = await testApp.inside((ctx) =>
-    ctx.query(sql<object>`select * from overview.rollup r where length(period) <> 10 or period >= ${day} order by 1, 2, 3, 4`),
-  )
-  await rebuild(testApp.app.jobsPool, rollups)
-  const rebuilt = await testApp.inside((ctx) => ctx.query(sql<object>`select * from overview.rollup r order by 1, 2, 3, 4`))
-  expect(some(kept)).toEqual(some(rebuilt))
-})
+        expect(await counted()).toBe(held)
+        await compare(await addedUp())
+      }),
+      { numRuns: 8, endOnFailure: true },
+    )
+    const day = `${addMonths(`${today.slice(0, 7)}-01`, -1).slice(0, 7)}-01`
+    const kept = await testApp.inside((ctx) =>
+      ctx.query(sql<object>`select * from overview.rollup r where length(period) <> 10 or period >= ${day} order by 1, 2, 3, 4`),
+    )
+    await rebuild(testApp.app.jobsPool, rollups)
+    const rebuilt = await testApp.inside((ctx) => ctx.query(sql<object>`select * from overview.rollup r order by 1, 2, 3, 4`))
+    expect(some(kept)).toEqual(some(rebuilt))
+  },
+)
 
-test('and after a branch has been merged away', async () => {
+test('rollups match the records after a merge', async () => {
   const before = await counted()
   await take({ what: 'merge', branch: '乙村党支部', into: '甲村党支部' })
   expect(await drift()).toEqual([])
@@ -244,10 +250,10 @@ test('and after a branch has been merged away', async () => {
   expect(await counted()).toBe(before)
 })
 
-test('a sign-in counts once, whether the numbers are filled before or after its event is read', async () => {
+test('a sign-in counts once, whether the rebuild runs before or after its event is processed', async () => {
   const signIns = async () => (await admin.call(getOverview, { params: { organisationId: testApp.node('省委').id } })).measures.signIns
   const [recorder] = staff('甲村党支部')
-  if (recorder === undefined) throw new Error('nobody records')
+  if (recorder === undefined) throw new Error('the branch has no recorder')
   begun.set('甲村党支部', (await beginThemeDay(recorder, testApp.node('甲村党支部'), new Date().toISOString())).params)
   await testApp.catchUp()
   const before = await signIns()
@@ -262,9 +268,9 @@ test('a sign-in counts once, whether the numbers are filled before or after its 
   expect(await drift()).toEqual([])
 })
 
-test('sign-ins at an organisation that has no place yet come to its superiors with it', async () => {
+test('sign-ins at an organisation without an overview.place row are added to its ancestors', async () => {
   const { town, line } = await testApp.inside(async (ctx) => {
-    // Where it stands now: it may have been moved above.
+    // Reload the node, because an earlier test may have moved it.
     const found = await findNode(ctx, testApp.node('甲镇党委').id)
     if (found === undefined) throw new Error('no town')
     return { town: found, line: [found, ...ancestorsOf(found.path, await superiorsOf(ctx, [found.path]))] }

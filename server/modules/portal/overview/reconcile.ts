@@ -1,28 +1,28 @@
-/** Reconciliation: are the rollups what the records say? What differs is repaired and reported; a healthy house reports nothing. */
+/** Compares the rollups with the records, and repairs and logs any drift. A healthy system has none. */
 import { everBelow } from '#modules/directory/organisations'
 import { type Context, type Event, lockProjection, type Job, type RawBuilder, type Services, sql, unreadEvents } from '#platform'
 import { countedIn, placesExpected, placesOfCases } from './places.ts'
 import { firstDayKept, recorded, rollupsName, together } from './records.ts'
 import { addUpAgain, inMemory, replace, settle, summed, type Touched } from './rollups.ts'
 
-/** One row that differs. */
+/** A row whose stored value (`kept`) differs from the expected value (`rightIs`). */
 export interface Drift extends Touched {
-  /** `place`: under whom it is counted · `own`: its own numbers · `sum`: the sum of those below. */
+  /** What differs. `place`: the ancestors. `own`: the node's own counts. `sum`: the total of its descendants. */
   what: 'place' | 'own' | 'sum'
   kept: unknown
   rightIs: unknown
 }
 
-/** With more unread events than this nothing can be said about drift; the projection has to catch up first. */
+/** With more unprocessed events than this, the drift check is skipped until the projection catches up. */
 const mostUnread = 10_000
 
-/** Numbers as they are kept against those that are right, both as relations of `overview.own`. */
+/** SQL: the rows in which stored and expected counts differ. Both relations have the shape of `overview.own`. */
 const differing = (what: 'own' | 'sum', kept: RawBuilder<unknown>, right: RawBuilder<unknown>, firstDay: string) => sql<Drift>`
   select county, organisation_id, period, ${what}::text as what, k.numbers as kept, r.numbers as "rightIs"
   from (${kept}) k full join (${right}) r using (county, organisation_id, period)
   where coalesce(k.numbers, '{}') <> coalesce(r.numbers, '{}') and (length(period) <> 10 or period >= ${firstDay})`
 
-// A county or a period at a time: at full size no single statement comes near the limit, and none needs more memory than it may have.
+// Work on one county or period at a time, so that each statement stays within the time and memory limits at full size.
 
 async function countiesOf(ctx: Context): Promise<string[]> {
   const rows = await ctx.query(sql<{ county: string }>`select distinct county from overview.place order by 1`)
@@ -55,7 +55,7 @@ async function sumDrift(ctx: Context, among?: readonly string[]): Promise<Drift[
   return found
 }
 
-/** Whole histories, so that a row too many is found like one that is missing. */
+/** SQL: each node's full ancestor history as one value, so that a comparison finds both extra and missing rows. */
 const history = (places: RawBuilder<unknown>) => sql`
   select county, organisation_id, jsonb_agg(jsonb_build_array(since, until, adds_to, adds_to_counties) order by since) as steps from ${places} group by 1, 2`
 
@@ -65,7 +65,7 @@ const placeDrift = (ctx: Context) =>
     from (${history(sql`(${placesExpected}) right_is`)}) r full join (${history(sql`overview.place`)}) p using (county, organisation_id)
     where r.steps is distinct from p.steps`)
 
-/** Organisations that an unread event is about: for these the records are ahead, which is lag and not drift. */
+/** Finds the organisations affected by unprocessed events. Their differences are lag, not drift. */
 async function behind(ctx: Context, unread: readonly Pick<Event, 'type' | 'nodeId' | 'subjectId' | 'data'>[]): Promise<Set<string>> {
   const ids = new Set((await placesOfCases(ctx, unread)).map(({ organisationId }) => organisationId))
   for (const { type, nodeId, data } of unread) {
@@ -77,12 +77,12 @@ async function behind(ctx: Context, unread: readonly Pick<Event, 'type' | 'nodeI
 }
 
 /**
- * Every row that differs from the records, leaving out what events not read yet explain. Reads everything: minutes at full size.
- * @returns undefined when the projection is too far behind to say
+ * Finds all rows that differ from the records, except those explained by unprocessed events. Takes minutes at full size.
+ * @returns undefined if the projection lags too much
  */
 export async function findDrift(ctx: Context): Promise<Drift[] | undefined> {
   await inMemory(ctx)
-  // In this order: whatever is written meanwhile is then among the unread events.
+  // Read the unprocessed events last, so that they include any write made during the comparison.
   const found = [...(await placeDrift(ctx)), ...(await ownDrift(ctx))]
   const sums = await sumDrift(ctx)
   const unread = await unreadEvents(ctx, rollupsName, mostUnread + 1)
@@ -92,7 +92,8 @@ export async function findDrift(ctx: Context): Promise<Drift[] | undefined> {
 }
 
 /**
- * Finds what differs and repairs it while the projection stands still. @returns what really differed; undefined when it is too far behind
+ * Finds drift and repairs it while holding the projection's lock.
+ * @returns the repaired rows, or undefined if the projection lags too much
  */
 export async function reconcile(ctx: Context): Promise<Drift[] | undefined> {
   const candidates = await findDrift(ctx)
@@ -104,7 +105,7 @@ export async function reconcile(ctx: Context): Promise<Drift[] | undefined> {
   const replaced = new Set(misplaced.length === 0 ? [] : await replace(ctx, sql`select unnest(${misplaced}::uuid[])`))
   const wrong = still.filter((row) => row.what === 'own')
   const settled = new Set((await settle(ctx, wrong)).map((row) => `${row.organisationId} ${row.period}`))
-  // Putting places and numbers right moves sums along: what was wrong in a sum still is, in the same periods and by the same.
+  // The repairs above apply deltas to the sums, so a wrong sum is still wrong, in the same period and by the same amount.
   const sums = await sumDrift(ctx, [...new Set(still.filter((row) => row.what === 'sum').map((row) => row.period))])
   await addUpAgain(ctx, sums)
   const repaired = [
@@ -120,7 +121,7 @@ export async function reconcile(ctx: Context): Promise<Drift[] | undefined> {
   return repaired
 }
 
-/** Days before yesterday and happenings of more than a month ago are let go. */
+/** Deletes daily rows from before last month, and feed entries older than 31 days. */
 async function forgetOld(ctx: Context): Promise<void> {
   await lockProjection(ctx, rollupsName)
   await ctx.query(sql`delete from overview.own where length(period) = 10 and period < ${firstDayKept(ctx)}`)
@@ -131,8 +132,8 @@ async function forgetOld(ctx: Context): Promise<void> {
 const placesAtOnce = 20
 
 /**
- * Counts what has become a measure since the records were written; a migration asks for it. A few places at a time, so that the screens go on moving, and what
- * differs is no drift.
+ * Backfills newly added measures; a migration queues this job. It locks the projection for a few nodes at a time, so that dashboards keep
+ * updating, and logs no drift.
  */
 const countAgain: Job = {
   name: 'overview.countAgain',

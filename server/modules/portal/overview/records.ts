@@ -1,20 +1,19 @@
-/** What the rollups must say, computed from the records: the one definition that settling, filling and reconciling share. */
+/** Computes the expected counts from the source records. Incremental updates, rebuilds and reconciliation all use this definition. */
 import { signedIn } from '#modules/party-life/meetings'
 import { type Context, type Counted, type Module, type RawBuilder, sql, unreadOf } from '#platform'
 import { addMonths, dayOf } from '#rules'
 
-/** Name of the projection that keeps the rollups. */
 export const rollupsName = 'overview.rollups'
 
-/** The first day that has a row of its own: a month is compared with the one before it, day by day. */
+/** Returns the first day of last month. Daily rows are kept from then on, to compare the two months day by day. */
 export const firstDayKept = (ctx: Context): string => `${addMonths(`${dayOf(ctx.now).slice(0, 7)}-01`, -1).slice(0, 7)}-01`
 
 export type Span = Counted['span']
 
-/** Numbers of one organisation over one period, by measure; what is 0 is left out. */
+/** One organisation's counts for one period, by measure. Zeros are omitted. */
 export type Numbers = Record<string, number>
 
-/** Sign-ins that are on record and whose events are not read yet, as numbers below 0: they are added when they are read. */
+/** Subtracts sign-ins whose events are unprocessed, because the projection will add them later. */
 const signInsToCome: Counted = {
   span: 'day',
   rows: (among, since) => sql`
@@ -25,15 +24,16 @@ const signInsToCome: Counted = {
 
 const sources: Counted[] = [signInsToCome]
 
-/** Takes in what all modules count; called once, where the modules are put together. */
+/** Registers the measures of all modules. Called once, in server/modules.ts. */
 export function countAll(modules: readonly Module[]): void {
   sources.push(...modules.flatMap(({ measures }) => measures ?? []))
 }
 
 /**
- * SQL: every row of `overview.own` as it should be: `county`, `organisation_id`, `period`, `numbers`.
- * @param spans only these spans · @param among a relation (county, organisation_id), undefined for all organisations
- * @param firstMonth earlier months are not asked for, and may come out wrong
+ * SQL: the expected rows of `overview.own` (`county`, `organisation_id`, `period`, `numbers`).
+ * @param spans the spans to compute
+ * @param among a relation (county, organisation_id), or undefined for all organisations
+ * @param firstMonth rows for earlier months may be wrong
  */
 export function recorded(ctx: Context, spans: readonly Span[], among?: RawBuilder<unknown>, firstMonth = '1900-01'): RawBuilder<unknown> {
   const since = (span: Span) => (span === 'day' ? firstDayKept(ctx) : `${firstMonth}-01`)
@@ -45,6 +45,6 @@ export function recorded(ctx: Context, spans: readonly Span[], among?: RawBuilde
     group by 1, 2, 3, 4`)
 }
 
-/** SQL: rows of one measure each, as one row for each organisation and period: `numbers`, without those that are 0. */
+/** SQL: groups per-measure rows into one `numbers` object per organisation and period, omitting zeros. */
 export const together = (rows: RawBuilder<unknown>): RawBuilder<unknown> => sql`
   select county, organisation_id, period, jsonb_object_agg(measure, value) as numbers from (${rows}) r where value <> 0 group by 1, 2, 3`

@@ -1,21 +1,22 @@
 /**
- * Keeping the rollups. Two facts are kept per organisation: its own numbers (`overview.own`) and under whom it counts (`overview.place`), from
- * one month to another. Everything else follows from one invariant: a rollup is the sum of `own` over all others whose place in that period
- * names the organisation. What an organisation shows is its own and what lies below (`counts.ts`).
+ * Maintains the rollups. Each organisation has its own counts (`overview.own`) and its ancestors per range of months (`overview.place`).
+ * Invariant: an organisation's rollup is the sum of the own counts of its descendants in that period. Pages show own counts plus rollup
+ * (`counts.ts`).
  *
- * Numbers are not added up from events. An event only says whose numbers to look at again; they are computed from the records, and the
- * difference to what was kept is added to the superiors. So an event read twice changes nothing, and one that came early heals what was wrong.
- * The one exception are sign-ins: counting a branch's day again for each of a morning's hundred thousand would cost more than the sign-ins.
- * They are added up, and a count from the records leaves out those whose events are still to come (`records.ts`), so none counts twice.
+ * An event only selects what to recount. The counts come from the records, and the difference from the stored value is added to the
+ * ancestors. So processing an event twice changes nothing, and any recount corrects earlier errors.
  *
- * Only one writer at a time: the projection's cursor is locked for the whole step, and the reconciliation takes the same lock.
+ * Sign-ins are the exception, because a recount for each of a morning's 100,000 would cost more than the sign-ins. They are added
+ * incrementally. A recount leaves out sign-ins with unprocessed events (`records.ts`), so none is counted twice.
+ *
+ * There is one writer at a time: the projection locks its cursor for each step, and reconciliation takes the same lock.
  */
 import { everBelow, superiorPaths } from '#modules/directory/organisations'
 import { type Context, type RawBuilder, sql } from '#platform'
 import { placesOf } from './places.ts'
 import { type Numbers, recorded, type Span } from './records.ts'
 
-/** Numbers of one organisation over one period, to be looked at again. */
+/** An organisation and period to recount. */
 export interface Touched {
   county: string
   organisationId: string
@@ -23,33 +24,34 @@ export interface Touched {
   period: string
 }
 
-/** Sign-ins of one organisation on one day that were just read. */
+/** New sign-ins of one organisation on one day. */
 export type Added = Touched & { signIns: number }
 
 const spanOf = (period: string): Span => (period === 'now' ? 'now' : period.length === 7 ? 'month' : 'day')
 
 /**
- * SQL: does this place `p` hold in the period? A day goes with its month, and `now` sorts after every month: it goes with the last place.
+ * SQL: the `overview.place` row `p` covers the period. A day belongs to its month. `now` sorts after every month, so it matches the latest
+ * row.
  */
 const holds = (period: RawBuilder<unknown>) => sql`${period} >= p.since and (p.until is null or ${period} < p.until)`
 
-/** SQL: the superiors of a place `p`: all it names but the organisation itself, which stands last. */
+/** SQL: joins the ancestors in row `p`. The last array element is the organisation itself and is left out. */
 const superiors = sql`cross join unnest(trim_array(p.adds_to, 1), trim_array(p.adds_to_counties, 1)) as a(id, county)`
 
-/** SQL: what organisations have themselves, one row for each measure, as `overview.rollup` keeps it. */
+/** SQL: `overview.own` with one row per measure, in the shape of `overview.rollup`. */
 export const own = sql`(
   select o.county, o.organisation_id, o.period, m.key as measure, m.value::int as value from overview.own o cross join lateral jsonb_each(o.numbers) m)`
 
-/** SQL: rows `(county, organisation_id, period, measure, value)` added to what the rollups say. */
+/** SQL: adds rows `(county, organisation_id, period, measure, value)` to the rollups. */
 const addToRollup = (rows: RawBuilder<unknown>) => sql`
   insert into overview.rollup as r (county, organisation_id, period, measure, value) ${rows}
   on conflict (county, organisation_id, period, measure) do update set value = r.value + excluded.value`
 
 /**
- * Looks at these numbers again and brings organisation and superiors up to what is on record. Organisations that are new to the rollups
- * are given their place first.
- * @param added to be added where the numbers are not looked at again anyway
- * @returns those whose numbers had changed
+ * Recounts these organisations and periods from the records, and applies the differences to their ancestors. Creates missing
+ * `overview.place` rows first.
+ * @param added sign-ins to add, unless their period is recounted anyway
+ * @returns the organisations and periods whose counts changed
  */
 export async function settle(ctx: Context, touched: readonly Touched[], added: readonly Added[] = []): Promise<Touched[]> {
   if (touched.length === 0 && added.length === 0) return []
@@ -92,7 +94,9 @@ export async function settle(ctx: Context, touched: readonly Touched[], added: r
   return changed.map(({ county, organisationId, period }) => ({ county, organisationId, period }))
 }
 
-/** Adds sign-ins to the organisation and its superiors. One that has no place yet is given it afterwards, and brings them along. */
+/**
+ * Adds sign-ins to an organisation and its ancestors. If it has no `overview.place` row, creating that row passes them on to the ancestors.
+ */
 async function add(ctx: Context, added: readonly Added[]): Promise<void> {
   if (added.length === 0) return
   const unplaced = await ctx.query(sql<{ id: string }>`
@@ -128,15 +132,19 @@ async function placeThose(ctx: Context, ids: readonly string[]): Promise<void> {
   if (ids.length > 0) await replace(ctx, sql`select unnest(${ids}::uuid[])`)
 }
 
-/** Counts this organisation and whatever stands or ever stood below it under whom they are now on record. @returns ids of those that had stood elsewhere */
+/**
+ * Updates the stored ancestors of an organisation and of all its current and former descendants.
+ * @returns the ids whose ancestors changed
+ */
 export const replaceBelow = (ctx: Context, organisationId: string): Promise<string[]> => replace(ctx, everBelow(organisationId))
 
 /**
- * Counts organisations under whom they are on record, month by month: what they add in a period is taken from those who were not above them in it
- * and given to those who were. Periods in which nothing changed stay untouched. @param among a relation of ids
+ * Updates `overview.place` from the records, and moves each period's counts from the old ancestors to the new ones. Unchanged periods are
+ * not written.
+ * @param among a relation of ids
  */
 export async function replace(ctx: Context, among: RawBuilder<unknown>): Promise<string[]> {
-  // Read once and carried along, so that another move committed meanwhile cannot come between taking and giving.
+  // Read the expected rows once, so that a concurrent move cannot make the following statements disagree.
   const { places, ids } = await ctx.get(sql<{ places: string | null; ids: string[] }>`
     with right_is as materialized (${placesOf(among)}),
     changed as (
@@ -165,7 +173,7 @@ export async function replace(ctx: Context, among: RawBuilder<unknown>): Promise
   return ids
 }
 
-/** Takes organisations that were deleted out of their superiors' sums, and deletes all that is kept about them. */
+/** Subtracts deleted organisations from their ancestors' sums, and deletes their rows. */
 export async function forgetRemoved(ctx: Context, ids: readonly string[]): Promise<void> {
   if (ids.length === 0) return
   const removed = sql`(select unnest(${ids}::uuid[]))`
@@ -180,12 +188,12 @@ export async function forgetRemoved(ctx: Context, ids: readonly string[]): Promi
     await ctx.query(sql`delete from ${sql.table(table)} where organisation_id in ${removed}`)
 }
 
-/** Moves the numbers of organisations whose storage key changed. Their own numbers are counted again when they are next settled. */
+/** Moves the counts of organisations whose county key changed. The next `settle` recounts their own counts. */
 export async function followRekeyed(ctx: Context, rekeyed: readonly { id: string; path: string; oldCounty: string }[]): Promise<void> {
   if (rekeyed.length === 0) return
   const paths = new Set(rekeyed.map(({ path }) => path))
   for (const { id, path } of rekeyed) if (!superiorPaths(path).some((above) => paths.has(above))) await replaceBelow(ctx, id)
-  // A key that has a place again was corrected back in the meantime.
+  // If the old key has an `overview.place` row again, the change was reverted meanwhile.
   await ctx.query(sql`
     delete from overview.own o using unnest(${rekeyed.map(({ oldCounty }) => oldCounty)}::text[], ${rekeyed.map(({ id }) => id)}::uuid[]) as k(county, id)
     where (o.county, o.organisation_id) = (k.county, k.id)
@@ -193,8 +201,9 @@ export async function followRekeyed(ctx: Context, rekeyed: readonly { id: string
 }
 
 /**
- * SQL: rows of `overview.rollup` as they should be, by the invariant.
- * @param periods these only, since all together would be millions of rows in one sum · @param of these organisations only
+ * SQL: the expected rows of `overview.rollup`, according to the invariant.
+ * @param periods required, because all periods together would be millions of rows
+ * @param of limits the result to these organisations
  */
 export const summed = (periods: readonly string[], of?: readonly string[]): RawBuilder<unknown> => sql`
   select a.county, a.id as organisation_id, o.period, o.measure, sum(o.value)::int as value
@@ -203,10 +212,10 @@ export const summed = (periods: readonly string[], of?: readonly string[]): RawB
   where o.period = any(${periods}::text[]) and ${of === undefined ? sql`true` : sql`a.id = any(${of}::uuid[])`}
   group by 1, 2, 3, 4`
 
-/** Lets the rest of the transaction group and sort millions of rows in memory instead of in files. */
+/** Raises `work_mem` for this transaction, so that millions of rows are sorted in memory instead of on disk. */
 export const inMemory = (ctx: Context) => ctx.query(sql`set local work_mem = '128MB'`)
 
-/** Forgets everything and fills it from the records, set-based: for a first start, a seed, and a rebuild. */
+/** Clears the rollups and refills them from the records. Used for the first start, seeding and rebuilds. */
 export async function fill(ctx: Context): Promise<void> {
   await inMemory(ctx)
   await ctx.query(sql`delete from overview.rollup`)
@@ -219,7 +228,7 @@ export async function fill(ctx: Context): Promise<void> {
     insert into overview.own (county, organisation_id, period, numbers)
     select county, organisation_id, period, numbers from (${recorded(ctx, ['now', 'month', 'day'])}) n`)
   const { deepest } = await ctx.get(sql<{ deepest: number | null }>`select max(cardinality(adds_to)) as deepest from overview.place`)
-  // From the deepest level up: each adds what it has and what lies below it to its direct superior of that period, so that no row is added more than once.
+  // Work upwards level by level. Each node adds its own counts and its rollup to its parent, so each row is added once.
   for (let depth = deepest ?? 0; depth > 1; depth -= 1) await addToSuperiors(ctx, depth)
 }
 
@@ -232,7 +241,7 @@ const addToSuperiors = (ctx: Context, depth: number) =>
       where cardinality(p.adds_to) = ${depth} group by 1, 2, 3, 4`),
   )
 
-/** Sets these sums to what the invariant asks for, whatever they were. */
+/** Recomputes these rollup rows from `overview.own`. */
 export async function addUpAgain(ctx: Context, sums: readonly Touched[]): Promise<void> {
   if (sums.length === 0) return
   const [ids, periods] = [sums.map((t) => t.organisationId), sums.map((t) => t.period)]

@@ -1,24 +1,24 @@
 /**
- * Who is listening, and the one reader in this process who tells all of them. Any node sees what any other wrote, because happenings are
- * read from the table by their number; a commit in this process only makes the reader look sooner.
+ * Sends feed entries to SSE subscribers, with one poller per process. The poller reads the table by sequence number, so it sees entries
+ * written by any process. A local commit only makes it poll sooner.
  */
 import { type Channel, type Context, onCommit, type Pool, transact } from '#platform'
 import { type Happening, listAfter, listNews, newest, type Numbered } from './activityFeed.ts'
 
 const idleMilliseconds = 150
-/** After a commit here the projection moves within milliseconds; the reader looks often for this long. */
+/** How long to poll fast after a local commit. The projection usually follows within milliseconds. */
 const eagerForMilliseconds = 1000
 const eagerMilliseconds = 20
-/** Happenings read at once. */
+/** Maximum number of entries per query. */
 const most = 200
-/** A stream ends after this long; the follower comes back where it was and is authorised afresh, so a revoked post does not listen on. */
+/** Streams close after this time. The client reconnects and is authorised again, so a revoked post stops receiving entries. */
 const longestMilliseconds = 5 * 60_000
 
 interface Follower {
   channel: Channel
-  /** Number of the last happening it was sent. */
+  /** The number of the last entry sent. */
   seen: number
-  /** It has been sent everything up to where the reader is. */
+  /** True once the subscriber has caught up with the poller. */
   level: boolean
 }
 
@@ -26,9 +26,9 @@ const withoutNumber = ({ number: _number, ...happening }: Numbered): Happening =
 
 export class Followers {
   readonly #pool: Pool
-  /** By the organisation they follow. */
+  /** Subscribers by organisation id. */
   readonly #following = new Map<string, Set<Follower>>()
-  /** The last happening the reader has handed out; undefined while nobody listens. */
+  /** The number of the last entry dispatched. Undefined while there are no subscribers. */
   #position: number | undefined
   #running = false
   #eagerUntil = 0
@@ -42,7 +42,7 @@ export class Followers {
     })
   }
 
-  /** Tells this follower what happens at or below the organisation, from its `lastId` or from now on, until it goes. */
+  /** Subscribes a channel to an organisation's subtree, from the channel's `lastId` or from now, until the channel closes. */
   follow(organisationId: string, channel: Channel): void {
     const lastId = /^\d{1,15}$/.test(channel.lastId ?? '') ? Number(channel.lastId) : undefined
     const follower: Follower = { channel, seen: lastId ?? -1, level: false }
@@ -66,7 +66,7 @@ export class Followers {
     return transact(this.#pool, work, { reads: true })
   }
 
-  /** Sends what it missed, up to where the reader is; from then on the reader tells it. */
+  /** Sends the missed entries up to the poller's position. After that the poller takes over. */
   async #catchUp(organisationId: string, follower: Follower): Promise<void> {
     const { channel } = follower
     const now = await this.#read(newest)
@@ -93,10 +93,10 @@ export class Followers {
       const woken = new Promise<void>((resolve) => {
         this.#wake = resolve
       })
-      // The database may be away for a moment; followers keep waiting, and nothing is lost since the position stays.
+      // If the database is briefly unavailable, the position is unchanged and the next poll retries.
       const moved = await this.#tell().catch(() => false)
       if (moved) continue
-      // While eager it is not woken at every commit: under load that would be a query each.
+      // During fast polling, commits do not wake the poller. Under load that would cost one query per commit.
       const eager = Date.now() < this.#eagerUntil
       let timer: NodeJS.Timeout | undefined
       const passed = new Promise<void>((resolve) => (timer = setTimeout(resolve, eager ? eagerMilliseconds : idleMilliseconds)))
@@ -107,7 +107,7 @@ export class Followers {
     this.#running = false
   }
 
-  /** Reads what is new and hands it out. @returns whether there was anything */
+  /** Reads new entries and sends them to their subscribers. @returns true if there were any */
   async #tell(): Promise<boolean> {
     if (this.#position === undefined) {
       const now = await this.#read(newest)

@@ -1,6 +1,6 @@
 import type { TableDefinition } from '#platform'
 
-/** Why so: docs/adr/0007-rollups.md. */
+/** See docs/adr/0007-rollups.md for the design. */
 export const tables: TableDefinition[] = [
   { table: 'overview.place', placement: 'distributed', by: 'county', open: 'no persons' },
   { table: 'overview.own', placement: 'distributed', by: 'county', open: 'no persons' },

@@ -1,6 +1,6 @@
 /**
- * 年度档案: asked for, bound by a job, taken away by those who keep the records. The job reads with the rights of the post they acted in, as they are
- * when it runs; how far it is stands in the row, committed record by record.
+ * Yearbooks (年度档案): requesting, building in a background job, and downloading. The job reads with the current permissions of the
+ * requester's post, and commits its progress after each record.
  */
 import { Readable } from 'node:stream'
 import type { z } from 'zod'
@@ -46,7 +46,10 @@ const of = (node: Node) => sql`county = ${node.county} and organisation_id = ${n
 export const list = (ctx: Context, node: Node): Promise<Shown[]> =>
   ctx.query(sql<Shown>`select ${columns} from papers.yearbook where ${of(node)} order by asked_at desc limit 50`)
 
-/** @throws DomainError ID_TAKEN */
+/**
+ * Queues a yearbook. Idempotent.
+ * @throws DomainError ID_TAKEN
+ */
 export async function ask(ctx: Context, node: Node, id: string, body: BodyOf<typeof contract.putYearbook>, origin: string): Promise<Shown> {
   const before = await ctx.find(sql<Shown>`select ${columns} from papers.yearbook where county = ${node.county} and id = ${id}`)
   const known = checkIdempotency(before, { organisationId: node.id }, body)
@@ -60,12 +63,15 @@ export async function ask(ctx: Context, node: Node, id: string, body: BodyOf<typ
   return row
 }
 
-/** One that is not there is dropped already. */
+/** Deletes a yearbook. Does nothing if it does not exist. */
 export async function drop(ctx: Context, node: Node, id: string): Promise<void> {
   await ctx.query(sql`delete from papers.yearbook where ${of(node)} and id = ${id}`)
 }
 
-/** The finished file. @throws DomainError NOT_FOUND, NOT_READY */
+/**
+ * Returns the id and name of the finished file.
+ * @throws DomainError NOT_FOUND, NOT_READY
+ */
 export async function take(ctx: Context, node: Node, id: string): Promise<{ fileId: string; name: string }> {
   const row = await ctx.get(sql<{ fileId: string | null; year: number; form: Shown['form'] }>`
     select file_id, year, form from papers.yearbook where ${of(node)} and id = ${id}`)
@@ -104,14 +110,14 @@ export const bindingJob = (services: Services): Job => ({
     } catch (error) {
       if (error instanceof Dropped) return
       const { code, retryAfter, sentence } = toDomainError(error)
-      // A database that is away or busy: it is tried again.
+      // The database is unavailable or busy: rethrow so that the job is retried.
       if (retryAfter !== undefined) throw error
       await within((ctx) =>
         ctx.query(sql`
           update papers.yearbook set state = 'FAILED', failure = ${JSON.stringify(code === 'UNEXPECTED' ? broken : sentence)}::jsonb,
             finished_at = platform.now() where county = ${asked.county} and id = ${asked.id}`),
       )
-      // For the log; told as failed, it is not bound again.
+      // Rethrow for the log. The retry does nothing, because the row is now FAILED.
       if (code === 'UNEXPECTED') throw error
     }
   },
@@ -122,10 +128,10 @@ const broken: LocalizedText = {
   en: 'Something went wrong while it was bound. Ask for it once more; if that fails too, tell the administrator.',
 }
 
-/** Whoever asked no longer wants it. */
+/** The yearbook was deleted while it was being built. */
 class Dropped extends Error {}
 
-/** Bytes of attachments in one zip. */
+/** Limit on the total size of the attachments in one zip. */
 const mostBytes = 512 * 1024 ** 2
 
 class Binding {
@@ -168,7 +174,7 @@ class Binding {
     })
   }
 
-  /** The records one after another, with how far it is told after each. */
+  /** Yields the records one by one, and saves the progress after each. */
   async *#records(held: readonly Held[], read: (one: Held) => Promise<Gathering>): AsyncGenerator<{ record: Gathering; day: string }> {
     for (const one of held) {
       const { county, id } = this.#asked
@@ -192,7 +198,7 @@ class Binding {
     yield await book.finish()
   }
 
-  /** The zip goes to disk while it is filled, so that it is never whole in memory. */
+  /** Streams the zip to disk while filling it, so that it is never fully in memory. */
   async #makeBundle(made: MadeFile, bundle: Bundle, fill: (bundle: Bundle) => Promise<void>): Promise<StoredFile> {
     const filling = fill(bundle).catch((error: Error) => {
       bundle.content.destroy(error)
@@ -230,7 +236,7 @@ class Binding {
     bundle.finish(without)
   }
 
-  /** How far it is, for everybody to see at once. */
+  /** Saves the progress in a separate transaction, so that it is visible at once. */
   async #tell(): Promise<void> {
     const { county, id } = this.#asked
     await transact(this.#services.pool, (ctx) =>
@@ -240,7 +246,10 @@ class Binding {
     )
   }
 
-  /** The person with the post they asked in, if they still hold it and it still reaches the organisation. @throws DomainError NOT_ALLOWED */
+  /**
+   * Returns the requester in their original post, if they still hold it and it still covers the organisation.
+   * @throws DomainError NOT_ALLOWED
+   */
   async #caller(ctx: Context): Promise<{ caller: Caller; node: Node }> {
     const { accountId, postId, organisationId } = this.#asked
     const posts = await this.#services.identity.posts(ctx, accountId)
@@ -259,7 +268,7 @@ class Binding {
   }
 }
 
-/** What goes into the zip of a year. */
+/** The content of a yearbook zip. */
 interface Year {
   node: Node
   book: Yearbook

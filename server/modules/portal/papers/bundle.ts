@@ -1,6 +1,6 @@
 /**
- * A year as one zip: papers, attachments as they were sent, the records as JSON, ledgers, a checksum of each file, and a page that opens
- * without a server. Written as it is read: attachments pass through, never whole in memory.
+ * Builds the yearbook zip: PDFs, original attachments, JSON records, ledgers, checksums and an offline index page. Attachments are
+ * streamed, never fully in memory.
  */
 import { createHash } from 'node:crypto'
 import { createReadStream } from 'node:fs'
@@ -30,7 +30,7 @@ export class Bundle {
   readonly #records: Listed[] = []
   readonly #name: string
   readonly #year: number
-  /** The same records make the same zip. */
+  /** Fixed, so that the same records give an identical zip. */
   readonly #mtime: Date
 
   constructor(name: string, year: number) {
@@ -41,10 +41,10 @@ export class Bundle {
     this.#zip.on('error', this.#end)
   }
 
-  /** An attachment that cannot be read ends the zip, and nothing else. */
+  /** An unreadable attachment fails the zip stream instead of crashing the process. */
   readonly #end = (error: Error): void => void this.content.destroy(error)
 
-  /** What is being written; it ends after `finish`. */
+  /** The zip's output stream. It ends after `finish`. */
   get content(): Readable {
     return this.#zip.outputStream as Readable
   }
@@ -56,7 +56,7 @@ export class Bundle {
     return entry
   }
 
-  /** A stored file; its hash is its name, so that it need not be read twice. */
+  /** Adds a stored file. Its hash is already known, so it is read only once. */
   #addKept(path: string, { path: onDisk, bytes, sha256 }: FileOnDisk): Entry {
     const options = { mtime: this.#mtime, size: bytes, compress: false }
     this.#zip.addReadStreamLazy(path, options, (done) => done(null, createReadStream(onDisk).on('error', this.#end)))
@@ -64,7 +64,7 @@ export class Bundle {
     return { path, bytes, sha256 }
   }
 
-  /** A record in a folder of its own. @param papers its PDFs by what they are called */
+  /** Adds a record in its own folder. @param papers its PDFs, named without the extension */
   addRecord(
     record: Gathering,
     day: string,
@@ -83,7 +83,7 @@ export class Bundle {
     this.#records.push({ record, day, entries })
   }
 
-  /** Adds index and checksums and ends the zip. @param without planned gatherings that have no confirmed record */
+  /** Adds the index and checksums, and ends the zip. @param without planned gatherings that have no confirmed record */
   finish(without: readonly Held[]): void {
     this.add('index.html', Buffer.from(this.#index(without)))
     const sums = this.#entries.map(({ path, sha256 }) => `${sha256}  ${path}\n`).join('')
@@ -143,5 +143,5 @@ const endings: Record<string, string> = {
   'video/webm': 'webm',
 }
 
-/** What the file is, whatever it was called. */
+/** Picks the extension by media type, not by the uploaded name. */
 const endingOf = ({ mediaType }: FileOnDisk): string => endings[mediaType] ?? 'bin'

@@ -1,4 +1,4 @@
-/** A calendar as iCalendar (RFC 5545): when and where, and what it is called. Nothing about persons: whoever has the address reads it. */
+/** Writes iCalendar (RFC 5545) with only time, place and title. It has no personal data, because the URL alone gives access. */
 import { ICalAlarmType, ICalCalendar, ICalEventStatus } from 'ical-generator'
 import type { z } from 'zod'
 import type { GatheringRow } from '#contract/party-life/meetings'
@@ -7,13 +7,13 @@ import { sittingOf } from '#rules'
 
 type Dated = Pick<z.output<typeof GatheringRow>, 'id' | 'title' | 'place' | 'plannedStart' | 'plannedEnd' | 'state' | 'segments'>
 
-/** How often a program should look again. Source: RFC 7986, 5.7. */
+/** How often calendar apps should refresh. Source: RFC 7986, 5.7. */
 const refreshSeconds = 3600
 
-/** Where no end is planned, it is as long as such gatherings usually are (PLAN-DAY). */
+/** Returns the planned duration, or the usual one for this kind of gathering if no end is planned (PLAN-DAY). */
 const minutesOf = (row: Dated) => sittingOf({ ...row, groupId: null, kinds: row.segments.map(({ kind }) => kind) }).minutes
 
-/** Something of a later module in somebody's own calendar. The program reminds of it. */
+/** An event that another module adds to a user's personal calendar. It gets an alarm. */
 export interface CalendarEntry {
   id: string
   title: string
@@ -25,7 +25,7 @@ export interface CalendarEntry {
 
 const alarmSeconds = 15 * 60
 
-/** @param revisions by gathering; the same record is the same text each time it is asked for */
+/** @param revisions by gathering id; they make the output identical for an unchanged gathering */
 export function writeCalendar(
   name: string,
   rows: readonly Dated[],

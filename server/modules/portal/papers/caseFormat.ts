@@ -1,4 +1,4 @@
-/** What was said in a case, as it stands on paper. */
+/** Formats a case's form answers for PDFs. */
 import type { getMyCase } from '#contract/core/cases'
 import type { ReturnsOf } from '#contract/operation'
 import type { getProcedure } from '#contract/core/procedures'
@@ -30,7 +30,7 @@ export const formOf = (guide: Guide, name: string | null) => (guide.forms[name ?
 
 export const machine = '系统自动办理'
 
-/** Whoever is refused something is told how to object. Source: 行政复议法 20, 行政诉讼法 46. */
+/** The notice of the right to appeal, required with a refusal. Source: 行政复议法 20, 行政诉讼法 46. */
 export const remedy = '如对本决定不服，可以自收到之日起六十日内依法申请行政复议，或者六个月内向人民法院提起行政诉讼。'
 
 export const asSentence = (text: string): string => text.replace(/[^。！？]$/u, '$&。')
@@ -44,23 +44,23 @@ export const ruled = ({ established, ordered }: Answers): string[] | undefined =
 /** @param fen whole 分 */
 export const inYuan = (fen: number): string => `${(fen / 100).toFixed(2)}元`
 
-/** A photo is a page; how many a PDF or a film has is not known here. */
+/** Describes attachments. Images count as pages; other files count as files, because their length is unknown. */
 function counted(files: readonly Attached[]): string {
   const pages = files.filter(({ mediaType }) => mediaType.startsWith('image/')).length
   const others = files.length - pages
   return [...(pages > 0 ? [`照片或扫描件${pages}页`] : []), ...(others > 0 ? [`电子文件${others}份`] : [])].join('，')
 }
 
-/** One page bears no number; several do, so that a loose one is found again. */
+/** Finishes the PDF, with page numbers only if it has several pages. */
 export const finished = (sheet: PdfDocument): Promise<Buffer> => sheet.finish(sheet.pages === 1 ? 1 : 0)
 
-/** ■是 □否, or the answer; a line to write on where there is none. */
+/** Formats a field as on a paper form: check boxes (■是 □否), the answer, or a blank to fill in. */
 export function written({ type, options = {} }: Field<CompiledCondition>, value: unknown): string {
   const boxes = type === 'yes/no' ? { true: { zh: '是' }, false: { zh: '否' } } : options
   if (Object.keys(boxes).length > 0) {
     const chosen = (Array.isArray(value) ? value : [value]).map(String)
     const all = Object.entries(boxes).map(([key, { zh }]) => `${chosen.includes(key) ? '■' : '□'}${zh}`)
-    // A box does not stand at the end of one line and its words on the next.
+    // Put long lists one option per line, so that a line break never separates a box from its label.
     return all.join(all.join(' ').length > 20 ? '\n' : '\u3000')
   }
   if (type === 'person') {
@@ -83,7 +83,7 @@ export const rowsOf = (form: Form<CompiledCondition>, answers: Answers | undefin
     { text: written(field, answers?.[key]) },
   ])
 
-/** Of a choice only what was chosen, and of a person what is known. */
+/** Formats an answer briefly: only the selected options, and only a person's known details. */
 function said(field: Field<CompiledCondition>, answer: unknown): string {
   if (typeof answer === 'boolean') return answer ? '是' : '否'
   if (isPerson(answer)) return [answer.name, answer.identityNumber, answer.phone].filter(Boolean).join('\u3000')
@@ -94,13 +94,13 @@ function said(field: Field<CompiledCondition>, answer: unknown): string {
     .join('、')
 }
 
-/** Answers as a record has them: nothing of what was left empty. @param keys of these questions alone */
+/** Returns [question, answer] pairs, skipping empty answers. @param keys limits the result to these fields */
 export const saidIn = (form: Form<CompiledCondition>, answers: Answers, keys?: readonly string[]): [question: string, answer: string][] =>
   asked(form, answers).flatMap(([key, field]): [string, string][] => {
     const text = answers[key] === undefined || keys?.includes(key) === false ? '' : said(field, answers[key])
     return text === '' ? [] : [[(field.short ?? field.words).zh, text]]
   })
 
-/** Everything that was said up to this entry, as it was said last. */
+/** Returns the latest value of each answer, up to and including this entry. */
 export const latest = (guide: Guide, { entries }: Case, until: Entry): Answers =>
   latestOf(entries.slice(0, entries.indexOf(until) + 1).map(({ form, answers }) => ({ form: formOf(guide, form), answers })))

@@ -1,4 +1,4 @@
-/** Papers of a case: the receipt, each paper a step gives, and the form when it is still empty. Service items have words of their own (itemPaper.ts). */
+/** PDFs of a case: the receipt, the documents that steps issue, and the blank form. Service items have their own wording (itemPaper.ts). */
 import { numberInParts } from '#contract/core/cases'
 import { asked, type CompiledCondition, type Field, type Form, isOffice, isPerson, list, membersIn, peopleIn } from '#procedures'
 import { findProcedure } from '#procedures/definitions'
@@ -7,7 +7,7 @@ import { fonts } from './fonts.ts'
 import { body, type Cell, centred, note, PdfDocument, small } from './pdfDocument.ts'
 import { formatDay, timeOf } from './format.ts'
 
-/** The form as it is filled in by hand and taken to a counter. */
+/** Writes a blank form, to be filled in by hand and taken to a counter. */
 export async function writeEmptyForm(guide: Guide, now: Date): Promise<Buffer> {
   const title = `${guide.words.zh}申请表`
   const sheet = new PdfDocument(await fonts(), { title, foot: title, at: now })
@@ -22,7 +22,7 @@ export async function writeEmptyForm(guide: Guide, now: Date): Promise<Buffer> {
   return finished(sheet)
 }
 
-/** What is shown, as it hangs on the board: it answers nobody. Choices sort it on a phone and say nothing on a wall. */
+/** Writes a published case as a notice-board poster, without an addressee. Omits choice fields, which only serve as filters in the app. */
 async function writePoster(whole: Case, entry: Case['entries'][number], guide: Guide, now: Date): Promise<Buffer> {
   const told = whole.entries.slice(0, whole.entries.indexOf(entry)).findLast(({ form }) => form === guide.opens)
   const [[, title] = [whole.words.zh, whole.words.zh], ...rest] = asked(formOf(guide, guide.opens), told?.answers ?? {}).flatMap(
@@ -42,7 +42,7 @@ async function writePoster(whole: Case, entry: Case['entries'][number], guide: G
   return sheet.finish(1)
 }
 
-/** The record of a case for the file of its office: what it was about, and each step up to this one with its time. */
+/** Writes the office's file copy of a case: its details, and each step up to this entry with its time. */
 async function writeRecord(whole: Case, entry: Entry, guide: Guide, title: string, now: Date, foot: string): Promise<Buffer> {
   const sheet = new PdfDocument(await fonts(), { title, foot, at: now })
   sheet.title(title)
@@ -57,7 +57,7 @@ async function writeRecord(whole: Case, entry: Entry, guide: Guide, title: strin
   sheet.gap(12)
   const taken = whole.entries.slice(0, whole.entries.indexOf(entry) + 1).filter(({ by }) => by.zh !== machine)
   const rows = taken.map(({ step, words, by, on, at, form, answers }): Cell[] => {
-    // Of the opening only what the table above no longer says.
+    // For the opening step, show only answers that differ from the table above.
     const said = step === 'open' ? Object.fromEntries(Object.entries(answers).filter(([key, answer]) => known[key] !== answer)) : answers
     const lines = [step === 'open' ? '登记' : words.zh, ...saidIn(formOf(guide, form), said).map((row) => row.join('：'))]
     return [centred([formatDay(on), ...(at === undefined ? [] : [timeOf(at)])].join('\n')), centred(by.zh), { text: lines.join('\n') }]
@@ -67,7 +67,7 @@ async function writeRecord(whole: Case, entry: Entry, guide: Guide, title: strin
   return sheet.finish()
 }
 
-/** Whoever lends the room, or shows a certificate, holds this paper alone: it says what was asked, and what else lists show. */
+/** Selects the fields to print: the application's, this step's, and those shown in lists. The reader may have nothing but this document. */
 function toldIn(guide: Guide, whole: Case, entry: Entry): Form<CompiledCondition> {
   const known = latest(guide, whole, entry)
   const fields = Object.keys(guide.forms).flatMap((name) =>
@@ -78,7 +78,7 @@ function toldIn(guide: Guide, whole: Case, entry: Entry): Form<CompiledCondition
   return Object.fromEntries(fields)
 }
 
-/** The paragraphs of a paper that has words of its own (`reads` in procedures/engine/procedure.ts), with what was known at this entry. */
+/** Fills in a document's template paragraphs (`reads` in procedures/engine/procedure.ts) with the answers at this entry. */
 function worded(reads: readonly string[], guide: Guide, whole: Case, entry: Entry): string[] {
   const known = latest(guide, whole, entry)
   const steps = whole.entries.slice(0, whole.entries.indexOf(entry) + 1)
@@ -93,7 +93,7 @@ function worded(reads: readonly string[], guide: Guide, whole: Case, entry: Entr
       return list(value as string)
         .map((one) => options[one]?.zh)
         .join('、')
-    // The paragraph has its own full stop.
+    // The template supplies the full stop.
     return written(field, value).trim().replace(/。$/, '')
   }
   const filledIn = (name: string): string | undefined =>
@@ -104,7 +104,10 @@ function worded(reads: readonly string[], guide: Guide, whole: Case, entry: Entr
   })
 }
 
-/** The paper that one entry gave; of the opening, the receipt. @param mark by which this copy is known */
+/**
+ * Writes the document that an entry issued, or the receipt for the opening entry.
+ * @param mark footer text that identifies this copy
+ */
 export async function writeCasePaper(
   whole: Case,
   entryId: string,
@@ -128,15 +131,15 @@ export async function writeCasePaper(
   sheet.right(`办件编号　${numberInParts(whole.number)}`, small, 0)
   sheet.gap(8)
   const ofOrganisation = guide.of !== 'place'
-  // Of an organisation the paper is the organisation's, whoever of it acted; so is one that follows from what the applicant did.
+  // The acting office signs. For a party organisation's case, or a step by the applicant, the responsible organisation or office signs.
   const isByOffice = list(steps[entry.step]?.by ?? []).every((side) => isOffice(sides[side]))
   const signed = whole.organisationId === null && isByOffice ? entry.by.zh : (entry.superior ?? whole.office)
-  // Somebody who asks for themselves and is not asked who they are is not called by name.
+  // There is no salutation if a resident's form does not ask for a name.
   const name = (person ?? member)?.name ?? (whole.organisationId === null ? undefined : opening?.by.zh)
   if (name !== undefined && reads === undefined) sheet.paragraph(`${name}：`, body, 0)
   const asks = member === undefined ? `您于${formatDay(whole.openedOn)}申请的“${whole.words.zh}”` : `您的“${whole.words.zh}”`
   if (reads !== undefined) {
-    // A salutation stands at the margin.
+    // A salutation is not indented.
     for (const text of worded(reads, guide, whole, entry)) sheet.paragraph(text, body, text.endsWith('：') ? 0 : undefined)
     sheet.gap(8)
   } else if (entry.step === 'open') {

@@ -1,4 +1,4 @@
-/** Papers of cases are written from what their reader may see, with the rights of whoever asks. */
+/** Routes for case PDFs. They read the case with the caller's permissions, so a PDF shows only what the caller may see. */
 import { caseStepsHook, readShown } from '#modules/core/cases'
 import { handOut } from '#modules/core/certificates'
 import { getCasePaper, getFollowedPaper, getMyCasePaper } from '#contract/core/caseDocuments'
@@ -18,13 +18,13 @@ import { fileName } from './format.ts'
 
 export function caseRoutes(services: Services): RouteHandler[] {
   const { perform } = services
-  /** The guide of a service item or of one thing in life; undefined for any other procedure. */
+  /** Loads the guide of a service item or life-event bundle (一件事). Returns undefined for other procedures. */
   const itemOf = async (ctx: Context, caller: Caller, { code, version }: Guide) =>
     kindOf(code) === code
       ? undefined
       : ((await perform(ctx, getItem, caller, { params: { code }, query: { version: String(version) } })) as Item)
 
-  /** Reads what else the paper of this entry says. @returns what writes it */
+  /** Loads the remaining data for an entry's document. @returns a function that renders it */
   async function writerOf(
     ctx: Context,
     { caller, origin }: Pick<Call<Operation>, 'caller' | 'origin'>,

@@ -1,4 +1,4 @@
-/** 事项目录 as Excel, in the sheets and columns in which it is taken in again. */
+/** Exports the service catalogue (事项目录) to Excel, in the format that the import reads. */
 import { PassThrough } from 'node:stream'
 import { buffer } from 'node:stream/consumers'
 import { setImmediate } from 'node:timers/promises'
@@ -13,7 +13,7 @@ const how = [
   '同一份材料、同一个问题在所有事项里用同一个代码。英文空着就用中文。',
 ]
 
-/** 4,760 items are 33,000 rows: they are written as a stream, and after so many items whoever else waits for this process is served. */
+/** 4,760 items make 33,000 rows, so the export streams and yields to the event loop after this many items. */
 const itemsAtATime = 20
 
 /** @param today YYYY-MM-DD */
@@ -26,7 +26,7 @@ export async function catalogueBook(items: readonly Item[], today: string): Prom
   for (const part of partNames) {
     const columns = columnsOf(part)
     const sheet = book.addWorksheet(parts[part].name.zh, { views: [{ state: 'frozen', xSplit: 2, ySplit: 1 }] })
-    // As text a cell stays what it says: a basic code keeps its zeros.
+    // Text format preserves the leading zeros of codes.
     const style = { numFmt: '@', alignment: { vertical: 'top', wrapText: true } } as const
     sheet.columns = columns.map(({ head, isWide }) => ({ header: head, width: isWide ? 40 : Math.max(20, 2 * head.length + 4), style }))
     sheet.autoFilter = { from: { row: 1, column: 1 }, to: { row: 1, column: columns.length } }
@@ -35,7 +35,7 @@ export async function catalogueBook(items: readonly Item[], today: string): Prom
     for (const [n, item] of items.entries()) {
       for (const { cells } of rowsOfPart(item, part)) {
         const row = sheet.addRow(columns.map(({ key }) => cells[key] ?? null))
-        // The library knows a style again by its object alone; with a copy in each cell it takes several times as long.
+        // exceljs caches styles by object identity. A copy per cell would be several times slower.
         row.eachCell({ includeEmpty: true }, (cell) => (cell.style = style))
         row.commit()
       }

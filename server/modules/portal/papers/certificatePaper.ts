@@ -1,4 +1,4 @@
-/** A certificate on A4, and the decision that takes its place once it was taken back. */
+/** PDFs of a certificate, and of the revocation decision that replaces a revoked one. */
 import type { HandedOut } from '#modules/core/certificates'
 import { numberInParts } from '#contract/core/cases'
 import { type Answers, isPerson, peopleIn } from '#procedures'
@@ -9,18 +9,21 @@ import { fonts } from './fonts.ts'
 import { body, centred, note, PdfDocument, small } from './pdfDocument.ts'
 import { formatDay, dayOfMoment } from './format.ts'
 
-/** Some 105 modules of 0.5 mm: a phone reads it from a photocopy. */
+/** QR code size in points. About 105 modules of 0.5 mm, which a phone can scan from a photocopy. */
 const codeSide = 148
 const heading = { size: 30, lead: 46 } as const
 
-/** Is the paper of this entry a certificate? */
+/** Checks whether this entry's document is a certificate. */
 export function isCertificate({ procedure, version, entries }: Case, entryId: string): boolean {
   const title = entries.find(({ id }) => id === entryId)?.paper?.zh
   const states = Object.values(findProcedure(procedure, version)?.states ?? {})
   return title !== undefined && states.some(({ paper, certificate }) => certificate !== undefined && paper?.zh === title)
 }
 
-/** It is shown to strangers for years: without accounts and telephones, and without what somebody only told in their own words. */
+/**
+ * Selects the facts to print. Third parties see a certificate for years, so it omits bank accounts, phone numbers and the applicant's own
+ * narrative.
+ */
 function certified({ procedure, version }: Case, guide: Guide, known: Answers): [name: string, text: string][] {
   const { questions = {} } = findItem(procedure, version) ?? {}
   const keys = [...Object.keys(questions), 'childName', 'childBorn', 'programme']
@@ -49,11 +52,11 @@ async function writeValid(whole: Case, certificate: HandedOut, guide: Guide, add
     validUntil,
     present,
   } = certificate
-  // A slip of the pen may have been mended since.
+  // Use the latest correction of a typo, if there is one.
   const entry = whole.entries.findLast(({ id, step }) => id === entryId || step === 'mendIssued')
   const known = entry === undefined ? {} : latest(guide, whole, entry)
   const [[, person] = []] = peopleIn(known)
-  // Some results are decisions, which nobody holds.
+  // Some results are decisions, which have no holder.
   const ruling = ruled(known)
   const isDecision = ruling !== undefined || /(决定|裁决)书$/.test(title)
   const again = `第${present.edition - 1}次，${formatDay(dayOfMoment(present.issuedAt))}；以前所发的作废`
@@ -80,7 +83,7 @@ async function writeValid(whole: Case, certificate: HandedOut, guide: Guide, add
     for (const text of ruling ?? []) sheet.paragraph(text, small)
     sheet.paragraph(remedy, note, 0)
   }
-  // Code and signature stand at the foot, however little is said above them.
+  // Keep the QR code and signature at the bottom of the page, even if the text is short.
   const foot = codeSide + 10 + note.lead * 2
   sheet.gap(Math.max(14, sheet.room - foot - 1))
   sheet.keep(foot)

@@ -1,4 +1,4 @@
-/** What draws on a page: text in the fonts that have its characters, lines, and codes. Where it stands is said by whoever writes the page. */
+/** PDF drawing primitives: text with font fallback, lines and QR codes. The caller supplies the positions. */
 import { create } from 'qrcode'
 import type { Fonts } from './fonts.ts'
 import { breakLines, type Line, type Measure, type Run, widthOf } from './lineBreaking.ts'
@@ -7,7 +7,7 @@ export const ink = '#000000'
 const hair = 0.5
 
 const widths = new Map<string, number>()
-/** Characters beyond the first plane, one by one: the usual letters may lack them. */
+/** Matches a CJK character outside the Basic Multilingual Plane, which the main font may lack. */
 const rare = /([\u{20000}-\u{3ffff}])/u
 
 export class Pen {
@@ -58,10 +58,10 @@ export class Pen {
       let at = x + begins
       for (const part of text.split(rare).filter(Boolean)) {
         const face = this.#face(part, bold)
-        // The letters stand in the middle of their line: Noto Serif SC reaches 1.151 of its size up and 0.286 down.
+        // Centre the text vertically. Noto Serif SC has an ascent of 1.151 em and a descent of 0.286 em.
         const where = [at, y + lead / 2 + size * 0.4325] as const
         const options = { lineBreak: false, characterSpacing: line.spacing, baseline: 'alphabetic' } as const
-        // A slice has one weight: its bold letters get an edge.
+        // Fallback fonts have one weight, so simulate bold with a stroke.
         const edge = bold && face !== 'bold' ? { fill: true, stroke: true } : {}
         this.#doc
           .lineWidth(size / 40)
@@ -86,7 +86,7 @@ export class Pen {
     this.#doc.link(x, y, side, side, url)
   }
 
-  /** A QR code as squares, so that it prints sharp at any size. */
+  /** Draws a QR code as vector squares, so that it prints sharply at any size. */
   squares(modules: ReturnType<typeof create>['modules'], x: number, y: number, side: number): void {
     const unit = side / modules.size
     for (let row = 0; row < modules.size; row += 1) {

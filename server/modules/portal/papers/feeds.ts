@@ -1,6 +1,6 @@
 /**
- * 日历订阅: a private address for a calendar program. The secret in it is made by the person's device; only its keyed hash is kept, so
- * it can be revoked but never shown again. What it shows is what its owner may see on the day it is asked: a post that has ended shows nothing.
+ * Calendar subscriptions (日历订阅) at private URLs. The user's device generates the token and the server stores only its keyed hash, so a
+ * URL can be revoked but not shown again. Each read uses the owner's current permissions, so a feed stops when the post ends.
  */
 import type { z } from 'zod'
 import type * as contract from '#contract/portal/papers'
@@ -28,7 +28,7 @@ type Shown = z.output<typeof contract.Feed>
 const columns = sql`id, organisation_id, label, created_at, read_on`
 const mostFeeds = 20
 
-/** SQL: is this the feed of this secret, under whichever key its hash was made? */
+/** SQL: the feed has this token, hashed with any of the keys. */
 const hasToken = ({ secrets }: Services, token: string) => sql<boolean>`token_hash = any(${secrets.lookups('feed', token)}::bytea[])`
 
 async function named(ctx: Context, rows: readonly Omit<Shown, 'organisationName'>[]): Promise<Shown[]> {
@@ -45,7 +45,7 @@ export async function list(ctx: Context): Promise<Shown[]> {
   return named(ctx, rows)
 }
 
-/** The post in which this account may read the life of this organisation. */
+/** Finds a post that may read this organisation's gatherings. */
 const readingPost = (posts: readonly Post[], node: Node): Post | undefined =>
   posts.find((post) => holds(post.role, 'read:gathering') && reaches(post, node))
 
@@ -56,7 +56,10 @@ const tooMany = () =>
     `At most ${mostFeeds} feeds; revoke one you no longer use.`,
   )
 
-/** The same request twice is one feed. @throws DomainError NOT_FOUND, ID_TAKEN, TOO_MANY_FEEDS */
+/**
+ * Creates a feed. Idempotent.
+ * @throws DomainError NOT_FOUND, ID_TAKEN, TOO_MANY_FEEDS
+ */
 export async function put(
   ctx: Context,
   services: Services,
@@ -94,12 +97,15 @@ export const calendarEntriesHook = defineSingleHook<Entries>('papers.calendarEnt
 
 const entriesOf: Entries = async (ctx) => ctx.hooks.find(calendarEntriesHook)?.(ctx) ?? []
 
-/** Days before and after today that a calendar shows: thirteen months each way, as the phone keeps them. */
+/** Days shown before and after today: thirteen months, as in the phone's offline cache. */
 const shownDays = 396
-/** More than any organisation holds itself in that time. */
+/** More gatherings than one organisation holds in that period. */
 const mostRows = 1000
 
-/** The calendar at this address. @throws DomainError NOT_FOUND when there is none, or its owner may no longer see it */
+/**
+ * Returns the iCalendar text for a token.
+ * @throws DomainError NOT_FOUND if the feed does not exist or its owner has lost access
+ */
 export async function read(ctx: Context, services: Services, token: string): Promise<string> {
   const feed = await ctx.get(sql<{ id: string; accountId: string; organisationId: string | null; name: string; subjectId: string | null }>`
     select f.id, f.account_id, f.organisation_id, a.name, a.subject_id
@@ -114,7 +120,7 @@ export async function read(ctx: Context, services: Services, token: string): Pro
     const home = posts.find((post) => post.role === 'MEMBER')
     const entries = await asOwner(null, entriesOf)
     if (home === undefined && entries.length === 0) throw new DomainError('NOT_FOUND')
-    // A guest's gatherings lie in the county of the host.
+    // A guest's gatherings are stored in the host's county.
     const counties = [...new Set(posts.filter(({ role }) => role === 'MEMBER' || role === 'GUEST').map(({ node }) => node.county))]
     const { items } = home === undefined ? { items: [] } : await asOwner(home, (part) => listMine(part, counties, { limit: mostRows }))
     return writeCalendar('我的组织生活', items, await revisionsOf(ctx, items), entries)

@@ -1,6 +1,6 @@
 /**
- * The letters of paper: Noto Serif SC (SIL Open Font License), read when the first paper is written, and for characters that only names of people
- * and places still have (𠮷, 𬎆) HanaMin, in slices. PDFKit puts only the used ones into a file.
+ * PDF fonts, loaded on first use: Noto Serif SC (SIL Open Font License), with HanaMin subsets as fallback for rare characters in names
+ * (𠮷, 𬎆). PDFKit embeds only the glyphs that are used.
  */
 import { readFileSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
@@ -11,9 +11,9 @@ import { create, type Font } from 'fontkit'
 export interface Fonts {
   regular: Buffer
   bold: Buffer
-  /** The slice with a character that the others lack; undefined where they have it, or nobody does. */
+  /** Returns the fallback subset for a character. Undefined if the main font has it, or no font does. */
   sliceWith: (character: string) => Slice | undefined
-  /** The text with `[U+30EDD]` for each letter that no font has: an empty box would be any name. */
+  /** Replaces characters that no font has with their code point, such as `[U+30EDD]`. An empty box would make a name ambiguous. */
   spelt: (text: string) => string
 }
 
@@ -31,7 +31,7 @@ const slices = dirname(require.resolve('hanamin/HanaMin.css'))
 
 let reading: Promise<Fonts> | undefined
 
-/** Both weights, about 30 MB together, kept once they are read. */
+/** Loads both weights (about 30 MB in total) and caches them. */
 export function fonts(): Promise<Fonts> {
   reading ??= Promise.all([readFile(paths[0]), readFile(paths[1]), readFile(join(slices, 'HanaMin.css'), 'utf8'), loadUnpacking()]).then(
     ([regular, bold, css, unpack]) => {
@@ -54,7 +54,7 @@ export function fonts(): Promise<Fonts> {
   return reading
 }
 
-/** Which file holds which characters, from the package's own style sheet: `url(NAME.woff2) … unicode-range: U+20000-203ff, U+…;`. */
+/** Parses each subset's character ranges from the package's CSS: `url(NAME.woff2) … unicode-range: U+20000-203ff, U+…;`. */
 const rangesOf = (css: string) =>
   [...css.matchAll(/url\(([^)]+)\)[^}]*unicode-range: ([^;]+);/g)].flatMap(([, name = '', ranges = '']) =>
     [...ranges.matchAll(/U\+([\da-f]+)(?:-([\da-f]+))?/gi)].map(([, from = '', to = from]) => ({
@@ -64,7 +64,7 @@ const rangesOf = (css: string) =>
     })),
   )
 
-/** PDFKit cannot take a part of a packed font: this unpacks one, once its WebAssembly is ready. */
+/** Loads the WebAssembly WOFF2 decoder, because PDFKit cannot subset a WOFF2 font. */
 function loadUnpacking(): Promise<(packed: Buffer) => Buffer> {
   const unpacking = require('wawoff2/build/decompress_binding.js') as {
     decompress: (packed: Buffer) => Uint8Array

@@ -1,4 +1,4 @@
-/** The field's words and dates as they stand on paper. Paper is Chinese, whatever language the pages are read in. */
+/** Formats names, dates and file names for documents. Documents are always in Chinese, regardless of the UI language. */
 import type { z } from 'zod'
 import { type Gathering as GatheringShape, segmentKinds } from '#contract/party-life/meetings'
 import { bytesOf, cut } from '#contract/characters'
@@ -10,11 +10,11 @@ export type Gathering = z.output<typeof GatheringShape>
 export const kindsOf = ({ segments }: Pick<Gathering, 'segments'>): string =>
   segments.map(({ kind }) => segmentKinds.words[kind].zh).join('、')
 
-/** 王伟, or 王伟（第一党小组） where there are two. */
+/** Formats a name as 王伟, or as 王伟（第一党小组） if two members share it. */
 export const nameIn = ({ name, apart }: Pick<Gathering['roster'][number], 'name' | 'apart'>): string =>
   apart === null ? name : `${name}（${apart.zh}）`
 
-/** Confirmed, so that it can no longer change unseen. */
+/** Checks whether the record is confirmed or archived, so that it changes only by visible amendment. */
 export const isSettled = ({ state }: Pick<Gathering, 'state'>): boolean => state === 'CONFIRMED' || state === 'ARCHIVED'
 
 const weekdays = ['日', '一', '二', '三', '四', '五', '六']
@@ -44,17 +44,17 @@ export function spanOf(from: string, until: string | null): string {
   return dayOfMoment(until) === dayOfMoment(from) ? `${start}至${timeOf(until)}` : `${start}至${dateOf(until)}${timeOf(until)}`
 }
 
-/** The day it counts for: on which it was held, or is to be. */
+/** Returns the day on which a gathering was held, or else its planned day. */
 export const dayOf = ({ heldOn, plannedStart }: Pick<Gathering, 'heldOn' | 'plannedStart'>): string => heldOn ?? dayOfMoment(plannedStart)
 
-/** A sentence of the platform as it is printed: no space between Chinese and a number. */
+/** Removes spaces between Chinese text and digits, as is usual in print. */
 export const tight = (sentence: string): string =>
   sentence.replaceAll(/(?<=[\p{Script=Han}（，；。]) (?=\d)|(?<=\d) (?=\p{Script=Han})/gu, '')
 
-/** File systems take 255 bytes for a name; a number before it and its ending fit too. */
+/** File systems allow 255 bytes. This leaves room for a number prefix and an extension. */
 const mostNameBytes = 200
 
-/** A name for a file or a folder, without what a file system refuses, never too long. */
+/** Builds a file or folder name without invalid characters, cut to a safe length. */
 export function nameOnDisk(parts: readonly string[]): string {
   const name = parts
     .map((part) => part.replaceAll(/[\p{Cc}\p{Cf}<>:"/\\|?*]/gu, ' ').trim())

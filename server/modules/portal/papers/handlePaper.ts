@@ -1,19 +1,19 @@
-/** Answering with a file. */
+/** Builds route handlers that respond with a generated file. */
 import type { Operation, ReturnsOf } from '#contract/operation'
 import { type Call, type Context, type RouteHandler, handleInSteps } from '#platform'
 
 interface Written {
   content: Buffer
-  /** Under which it is saved; without, the browser shows it. */
+  /** The download name. Without it, the browser shows the file inline. */
   name?: string
-  /** A PDF unless told. */
+  /** Defaults to PDF. */
   mediaType?: string
 }
 
-/** A paper takes a core for a tenth of a second. */
+/** Rendering a document uses a CPU core for about 0.1 s. */
 const paperLimit = { atOnce: 2, mostWaiting: 40 }
 
-/** @param read reads inside a transaction what the file says, and returns what writes it: outside, because that is slow */
+/** @param read loads the data in a transaction and returns a render function, which runs after the transaction because it is slow */
 export const handlePaper = <O extends Operation>(
   operation: O,
   read: (ctx: Context, call: Call<O>) => Promise<() => Promise<Written>>,

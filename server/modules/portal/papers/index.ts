@@ -1,4 +1,4 @@
-/** Papers: what a branch prints, files and carries away. */
+/** Generated documents: PDFs, Excel ledgers, yearbooks and calendar feeds. */
 import type { Module } from '#platform'
 import { bindingJob } from './binding.ts'
 import { caseRoutes } from './caseRoutes.ts'

@@ -1,5 +1,6 @@
 /**
- * The papers of a service item and of one thing in life, in the words that the law asks for. Each says what held on its day, whenever it is printed.
+ * PDFs for service items and life-event bundles (一件事), in the legally required wording. Each shows the case as of its issue date,
+ * whenever it is printed.
  * Source: 行政许可法 32, 38, 45, 69.
  */
 import type { CaseDetail } from '#modules/core/cases'
@@ -16,25 +17,25 @@ import { formatDay } from './format.ts'
 export type Item = ReturnsOf<typeof getItem>
 type Fact = [name: string, text: string]
 
-/** What a paper is written from. */
+/** The state of the case at the entry that issued the document. */
 interface Then {
   item: Item
-  /** 您于2026年3月2日提出的“高龄津贴”申请 */
+  /** The opening phrase, such as 您于2026年3月2日提出的“高龄津贴”申请. */
   asked: string
   step: string
   known: Answers
-  /** The answers of the application under these keys; without keys, all. */
+  /** Returns the application's answers for these keys, or all answers if no key is given. */
   said: (...keys: string[]) => Fact[]
-  /** An answer of this step as a sentence, or the words of its choice. */
+  /** Returns one answer of this step: text with a full stop, or the selected option's label. */
   told: (key: string) => string
-  /** 2026年3月9日前: when the time of its state runs out. */
+  /** The current state's deadline, such as 2026年3月9日前. */
   due: string
   clocks: Clock[]
   /** The office that decides. */
   decider: string
 }
 
-/** Paragraphs above a table and below it. */
+/** A document's content: opening paragraphs (`says`), a table (`facts`) and closing paragraphs (`below`). */
 interface Wording {
   says: string[]
   facts?: Fact[]
@@ -44,7 +45,7 @@ interface Wording {
 const before = (due: Clock['due']): string =>
   due === null ? '规定期限内' : `${formatDay(due.day)}前${due.provisional ? '（节假日公布后再核定）' : ''}`
 
-/** One thing in life rests on the laws of all its items, which would fill the page. */
+/** Formats the legal basis. A life-event bundle refers to its items' guides, because all their laws would fill the page. */
 const basisOf = ({ parts, basis }: Item): string => (parts.length > 0 ? '见各事项的办事指南' : basis.map((one) => cited(one).zh).join(''))
 
 const feesOf = ({ fees, parts }: Item): string =>
@@ -52,7 +53,7 @@ const feesOf = ({ fees, parts }: Item): string =>
     .map(({ name, fen, basis, rates }) => `${parts.length > 0 ? name.zh : ''}${rates ?? inYuan(fen)}，依据${cited(basis).zh}`)
     .join('\n') || '不收费'
 
-/** Who does it, by when, and what it costs. */
+/** Table rows for the deciding office, the deadlines and the fee. */
 const terms = ({ item, said, clocks, decider }: Then): Fact[] => [
   ...(item.parts.length > 0 ? said('parts') : [['办理机关', decider] as Fact]),
   ...clocks.map(({ words, time, due }): Fact => [words.zh, `${timeInWords(time).zh}${due === null ? '' : `，${before(due)}`}`]),
@@ -69,7 +70,7 @@ const granted = ({ asked, known, said, told }: Then): Wording => ({
   below: [remedy],
 })
 
-/** By the step or else the state that gives the paper; every other one is a grant. */
+/** Wordings by step, or else by state. Any other document uses `granted`. */
 const wordings: Record<string, (then: Then) => Wording> = {
   RECEIVED: ({ item, asked, known, said, due }) => ({
     says: [`${asked}，已收到。`],
@@ -133,10 +134,14 @@ const wordings: Record<string, (then: Then) => Wording> = {
     below: [remedy],
   }),
 }
-/** States of the same wording. */
+/** States that use another state's wording. */
 const alike: Record<string, string> = { RUNNING: 'ACCEPTED' }
 
-/** @param shown as its reader may see it, with their masks @returns undefined where that entry gave no paper */
+/**
+ * Writes the document that an entry issued.
+ * @param shown the case as the caller may see it, with masked values
+ * @returns undefined if the entry issued no document
+ */
 export async function writeItemPaper(shown: Case, whole: CaseDetail, entryId: string, guide: Guide, item: Item) {
   const n = shown.entries.findIndex(({ id }) => id === entryId)
   const [entry, row] = [shown.entries[n], whole.rows[n]]
@@ -177,13 +182,13 @@ export async function writeItemPaper(shown: Case, whole: CaseDetail, entryId: st
   for (const text of wording.below ?? []) sheet.paragraph(text, facts.length === 0 ? body : facts.length > 6 ? note : small)
   sheet.gap(4)
   sheet.paragraph(`依据：${basisOf(item)}`, note, 0)
-  // A receipt is of whoever took the papers, a grant of whoever decides, and what the machine did of the window.
+  // The receiving office signs a receipt, the deciding office signs an approval, and the counter signs for automatic steps.
   const taker = row.nodeId === null ? shown.office : entry.by.zh.replace(/代办$/, '')
   sheet.closing(isMend || row.state in wordings || row.state in alike ? taker : decider, `（盖章）${formatDay(entry.on)}`)
   return { title, content: await finished(sheet) }
 }
 
-/** The form of an item as it is filled in by hand: with the papers to bring, the fee and the time. */
+/** Writes an item's blank application form, with the required documents, the fee and the time limit. */
 export async function writeItemForm(guide: Guide, item: Item, now: Date): Promise<Buffer> {
   const title = `${guide.words.zh}申请表`
   const sheet = new PdfDocument(await fonts(), { title, foot: title, at: now })
@@ -202,7 +207,7 @@ export async function writeItemForm(guide: Guide, item: Item, now: Date): Promis
       { text: [item.situations[when ?? '']?.zh ?? '都要交', ...(later ? ['可以受理后补交'] : [])].join('；') },
       centred(original ? '原件' : '照片或复印件'),
     ])
-  // What is only read stands below the signature, or together on the back.
+  // Keep the instructions together, below the signature or on the next page.
   sheet.keep(note.lead * 7 + (rows.length === 0 ? 0 : 36 * (rows.length + 1)))
   sheet.centred('办事须知', small, true)
   if (rows.length > 0)

@@ -1,4 +1,4 @@
-/** 学习台账: what a member has studied with others in a year, on A4 for its owner. */
+/** The study ledger (学习台账): a PDF of a member's collective study in one year. */
 import type { z } from 'zod'
 import type { Ledger } from '#contract/party-life/study'
 import type { Node } from '#platform'
@@ -6,7 +6,10 @@ import { nationalDefault, inHours, tenthsOf } from '#rules'
 import { fonts } from './fonts.ts'
 import { centred, note, PdfDocument, small } from './pdfDocument.ts'
 
-/** @param home where they belong, if anywhere @param today the day it is drawn */
+/**
+ * @param home the member's branch, if any
+ * @param today the print date
+ */
 export async function writeLearning(
   { year, learning, items, classes }: z.output<typeof Ledger>,
   { name, home, today }: { name: string; home: Node | undefined; today: string },

@@ -1,4 +1,7 @@
-/** 台账 as Excel: one row each, real dates and numbers, a head that stays and filters; no macro, no formula, nothing entered twice. */
+/**
+ * Excel ledgers (台账) generated from the records: one row per record, typed dates and numbers, a frozen header with filters, and no macros
+ * or formulas.
+ */
 import exceljs from 'exceljs'
 import { dutyStates } from '#contract/party-life/duties'
 import { gatheringModes, gatheringStates, segmentKinds } from '#contract/party-life/meetings'
@@ -15,15 +18,15 @@ type Value = string | number | Date | null
 export interface Column<Row> {
   head: string
   width: number
-  /** How numbers and dates are shown; text otherwise. */
+  /** The Excel number format. Defaults to text. */
   format?: 'yyyy-mm-dd' | '0' | '0.00'
   value(row: Row): Value
 }
 
-/** A legal date as Excel keeps it: no time, no zone. */
+/** Converts a calendar date for Excel, which has no time zones. */
 const dateOf = (day: string | null): Date | null => (day === null ? null : new Date(`${day}T00:00:00Z`))
 
-/** Of what has a rule on how many must come; where there is none, that is said. */
+/** Formats whether a gathering met its quorum, or that no quorum rule applies. */
 function validityOf({ verdicts }: Gathering): string {
   if (verdicts.length === 0) return ''
   if (verdicts.some(({ valid }) => !valid)) return '无效'
@@ -68,7 +71,7 @@ const dutyColumns: Column<Duty>[] = [
   { head: '依据', width: 50, value: (row) => row.citation },
 ]
 
-/** What organisational life asks for by number, in the order of the rules. */
+/** The kinds of gathering that have a required frequency, in rule order. */
 const counted = segmentKinds.flatMap((kind) => {
   const { zh: name, duty } = gatheringKinds[kind]
   return duty === null ? [] : [{ ruleId: duty.ruleId, name }]
@@ -101,7 +104,7 @@ const floatingColumns: Column<FloatingRow>[] = [
 /** The media type of a workbook. */
 export const excel = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet'
 
-/** Rows as an Excel workbook with a second sheet that says what it is about. */
+/** Writes rows to an Excel workbook. The `about` lines go on a second sheet. */
 export async function workbook<Row>(
   sheetName: string,
   columns: readonly Column<Row>[],
@@ -118,7 +121,7 @@ export async function workbook<Row>(
   sheet.columns = columns.map(({ head, width, format }) => ({
     header: head,
     width,
-    // As text a cell stays what it says, whatever sign it begins with.
+    // Text format stops Excel from reading a cell as a formula.
     style: { numFmt: format ?? '@', alignment: { vertical: 'top', wrapText: width > 30 } },
   }))
   const head = sheet.getRow(1)
@@ -135,7 +138,7 @@ export async function workbook<Row>(
 
 const source = '数据由平台上的记录自动汇总，不需要另行填写；更正请在原记录上办理。'
 
-/** What a ledger is written from, and how: read inside a transaction, written outside. */
+/** A kind of ledger. `read` runs inside a transaction and `write` outside it. */
 export interface Ledger<Row> {
   name: string
   read(ctx: Context, node: Node, year: number): Promise<readonly Row[]>
@@ -160,7 +163,7 @@ export const gatheringLedger: Ledger<Gathering> = {
 
 export const dutyLedger: Ledger<Duty> = { name: '应办事项台账', read: dutiesOf, write: dutyBook }
 
-/** One row for each organisation below: the year as a superior looks at it. */
+/** A superior's summary of the year, with one row per subordinate organisation. */
 export const yearLedger: Ledger<BranchYear> = {
   name: '各支部汇总表',
   read: yearsBelow,
@@ -180,7 +183,7 @@ const passWords: Record<NonNullable<FloatingRow['passState']>, string> = {
   CLOSED: '办结',
 }
 
-/** A register in the columns in which a sheet is taken in again; `说明` says what may stand in them. */
+/** Exports a register in the format that the import reads. The `说明` sheet lists the allowed values. */
 export function registerBook(
   node: Node,
   { words, about, fields, isPlace }: Register<CompiledCondition>,
@@ -211,6 +214,6 @@ export function registerBook(
   return workbook(words.zh, columns, rows, [`${node.name}　${words.zh}`, about.zh, `共 ${rows.length} 项`, how, ...choices])
 }
 
-/** The list of floating members, out or in. */
+/** Exports the list of outbound or inbound floating members. */
 export const floatingList = (node: Node, name: string, rows: readonly FloatingRow[]): Promise<Buffer> =>
   workbook(name, floatingColumns, rows, [`${node.name}　${name}`, `共 ${rows.length} 人`, source])

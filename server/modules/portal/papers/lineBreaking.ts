@@ -1,6 +1,6 @@
 /**
- * Chinese lines: broken between any two characters, but none begins with a closing mark or ends with an opening one, and each is
- * stretched to the width (GB/T 15834; the habit of printed documents). Words in other scripts stay whole.
+ * Breaks and justifies Chinese text (GB/T 15834 and print convention). A line may break between any two characters, but may not start with
+ * closing punctuation or end with opening punctuation. Latin words are not split.
  */
 
 export interface Run {
@@ -33,12 +33,12 @@ interface Unit {
 
 const closing = /^[，。、；：？！）》〉”’」』】〕％%…—·,.;:?!)\]}]$/u
 const opening = /^[（《〈“‘「『【〔([{]$/u
-/** Controls, and marks that turn or join letters: no printed sign. */
+/** Control and format characters, which are not printed. */
 const unseen = /[\p{Cc}\p{Cf}]/gu
-/** White space, a number with its unit, a word of Latin letters and digits with what holds it together, or any other character. */
+/** Matches one unbreakable unit: white space, a number with its unit, a Latin word with inner punctuation, or any single character. */
 const parts = /\s+|\d+(?:[.:]\d+)*[年月日时分人票名次]|[\p{Script=Latin}\d]+(?:[-./_:@&+'][\p{Script=Latin}\d]+)*|./gsu
 
-/** What stands on paper one by one: PDF places code points. */
+/** Splits text into code points, the unit that the PDF positions. */
 const charactersOf = (text: string): string[] => Array.from(text)
 
 /** Width of a text in one weight. */
@@ -73,7 +73,10 @@ export function breakLines(runs: readonly Run[], width: number, measure: Measure
   return lines
 }
 
-/** Takes off the end of a full line what must stand on the next: before a closing mark the character it closes, and opening marks. */
+/**
+ * Removes and returns the units that must move to the next line: the character before closing punctuation, and trailing opening
+ * punctuation.
+ */
 function carry(units: Unit[], next: Unit): Unit[] {
   const carried: Unit[] = []
   while (units.length > 1 && carried.length < 6) {
@@ -91,14 +94,14 @@ function* unitsOf(runs: readonly Run[], width: number, measure: Measure): Genera
   for (const { text, bold = false } of runs) {
     for (const [part] of text.replaceAll(unseen, ' ').matchAll(parts)) {
       const unit = { text: part, bold, width: widthOf(part, bold, measure) }
-      // A word wider than the line is broken like anything else.
+      // A word wider than the line is split into characters.
       if (unit.width <= width) yield unit
       else for (const character of part) yield { text: character, bold, width: measure(character, bold) }
     }
   }
 }
 
-/** Beyond this share of a character's width between two of them a line is left short rather than torn apart. */
+/** The maximum extra spacing, as a fraction of a character's width. A line that needs more is not justified. */
 const mostStretch = 0.22
 
 function compose(units: readonly Unit[], width: number, indent: number, isLast: boolean): Line {
@@ -119,11 +122,11 @@ function compose(units: readonly Unit[], width: number, indent: number, isLast: 
   return { pieces, spacing, width: x }
 }
 
-/** Width of a line that is not stretched. */
+/** Returns a line's width without justification. */
 export const naturalWidth = (line: Line, measure: Measure): number =>
   line.pieces.reduce((sum, { text, bold }) => sum + widthOf(text, bold, measure), 0)
 
-/** Cut where it is too long, with the sign that something was cut. */
+/** Truncates text to a width, with an ellipsis. */
 export function shorten(text: string, width: number, measure: Measure): string {
   let used = 0
   for (const [i, character] of charactersOf(text).entries()) {
@@ -136,7 +139,7 @@ export function shorten(text: string, width: number, measure: Measure): string {
   return text
 }
 
-/** Divides runs at line ends; empty paragraphs are left out. */
+/** Splits runs into paragraphs at line breaks, and skips empty paragraphs. */
 export function* paragraphsOf(runs: readonly Run[]): Generator<Run[]> {
   let current: Run[] = []
   for (const run of runs) {

@@ -55,7 +55,7 @@ function facts(gathering: Gathering, reader: Reader): Cell[][] {
   ]
 }
 
-/** What was said, by whom; a proposal is called one. */
+/** Writes each speaker's points, and marks proposals. */
 function speeches(sheet: PdfDocument, gathering: Gathering, of: (itemId: string | null) => boolean): void {
   const names = new Map(gathering.roster.map((row) => [row.memberId, nameIn(row)]))
   for (const { memberId, gist, proposal } of gathering.speeches.filter(({ itemId }) => of(itemId))) {
@@ -69,7 +69,7 @@ function votes(sheet: PdfDocument, gathering: Gathering, of: (itemId: string) =>
   }
 }
 
-/** Item by item: what it was about, what was said, what was decided; then what belongs to no item. */
+/** Writes each agenda item with its speeches and resolutions, then those that belong to no item. */
 function items(sheet: PdfDocument, gathering: Gathering): void {
   const known = new Set(gathering.agenda.map(({ id }) => id))
   gathering.agenda.forEach((item, i) => {
@@ -84,7 +84,7 @@ function items(sheet: PdfDocument, gathering: Gathering): void {
   speeches(sheet, gathering, loose)
 }
 
-/** What members on the way said to it; the recorder decided whether it counts as taking part. */
+/** Writes the contributions of travelling members. The recorder has decided whether each counts as attendance. */
 function contributions(sheet: PdfDocument, gathering: Gathering): void {
   if (gathering.contributions.length === 0) return
   sheet.heading('途中参加', small)
@@ -94,7 +94,7 @@ function contributions(sheet: PdfDocument, gathering: Gathering): void {
   }
 }
 
-/** Whoever has signed on the platform need not sign again on paper. */
+/** Writes electronic signatures as text, and a blank line for each missing one. */
 function signatures(sheet: PdfDocument, { signatures: signed }: Gathering): void {
   const roles = [
     ['HOST', '主持人'],
@@ -121,7 +121,7 @@ function amendments(sheet: PdfDocument, gathering: Gathering): void {
   )
 }
 
-/** What the signatures and the line below them take. */
+/** Height of the signatures and the line below them. */
 const endHeight = small.lead * 4
 
 function attachments(sheet: PdfDocument, { files }: Gathering): void {

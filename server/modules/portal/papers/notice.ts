@@ -1,11 +1,11 @@
-/** 会议通知. */
+/** The meeting notice (会议通知) as a PDF. */
 import { gatheringModes } from '#contract/party-life/meetings'
 import { inChinese } from '#rules'
 import { pointer, type Reader } from './verification.ts'
 import { body, type PdfDocument } from './pdfDocument.ts'
 import { dateOf, type Gathering, kindsOf, timeOf } from './format.ts'
 
-/** Whom it is addressed to. */
+/** Returns the salutation. */
 function addressees({ segments, roster, aboveBranches }: Gathering): string {
   const kinds = new Set(segments.map(({ kind }) => kind))
   if (aboveBranches || kinds.has('COMMITTEE_MEETING')) return '各位委员：'
@@ -15,7 +15,7 @@ function addressees({ segments, roster, aboveBranches }: Gathering): string {
 
 const isMeeting = ({ segments }: Gathering) => segments.some(({ kind }) => kind.endsWith('MEETING'))
 
-/** @param today the day it is dated with, `2026年11月5日` */
+/** @param today the notice's date, formatted like `2026年11月5日` */
 export function writeNotice(sheet: PdfDocument, gathering: Gathering, reader: Reader, today: string): void {
   const { plannedStart, place, mode, agenda, title } = gathering
   const verb = isMeeting(gathering) ? '召开' : '开展'
@@ -39,7 +39,7 @@ export function writeNotice(sheet: PdfDocument, gathering: Gathering, reader: Re
       sheet.paragraph(`${i + 1}. ${name}${note === '' ? '' : `。${note}`}`)
     })
   }
-  // Who calls and on which day never stand alone on a page.
+  // Keep the last item with the sender and date, so that those are never alone on a page.
   sheet.keep(body.lead * 5)
   item('请假', '因故不能参加的，请会前在手机上请假，或告知支部书记、组织委员。')
   sheet.gap(body.lead)

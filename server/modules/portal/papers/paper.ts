@@ -1,4 +1,4 @@
-/** One paper of one gathering. */
+/** Renders a gathering's PDFs in a worker thread. */
 import { paperKinds } from '#contract/portal/papers'
 import { domainError, WorkerThread } from '#platform'
 import { type Reader, shortDigest } from './verification.ts'
@@ -9,7 +9,7 @@ export type PaperKind = (typeof paperKinds)[number]
 
 const nothing = (zh: string, en: string) => domainError('NOTHING_ON_RECORD', zh, en)
 
-/** @throws DomainError NOTHING_ON_RECORD when there is nothing to write in it */
+/** @throws DomainError NOTHING_ON_RECORD if the gathering has no content for this kind of document */
 function refuseEmpty(gathering: Gathering, kind: PaperKind): void {
   if (kind === 'SIGN_IN_SHEET' && gathering.roster.length === 0) {
     throw nothing('还没有应到名单，请先发出通知，再打印签到表。', 'There is no roster yet; notify the members first.')
@@ -33,7 +33,7 @@ export type Written = Uint8Array | { failed: string }
 
 const writing = new WorkerThread<Wanted, Written>(new URL('./render.worker.ts', import.meta.url), 'a paper')
 
-/** Writes it as a PDF. @param now dates the notice; nothing else depends on it */
+/** Renders one document of a gathering. @param now used only as the date of a notice */
 export async function writePaper(
   gathering: Gathering,
   kind: PaperKind,

@@ -1,9 +1,6 @@
 /**
- * What a branch prints, files and carries away, opened again as others open it: the text of the PDF through its own ToUnicode tables,
- * the workbook by a reader of workbooks, the calendar line by line, the zip by its directory with every checksum.
- *
- * Seen to fail: with text cells of no format, with a description in the calendar's events, with a file added after the checksums, and
- * with the post not looked at again when a feed is read.
+ * Parses the generated files as other programs would: PDF text through its ToUnicode tables, workbooks with exceljs, calendars line by
+ * line, and zips with every checksum.
  */
 import { createHash, randomBytes, randomUUID } from 'node:crypto'
 import { rename } from 'node:fs/promises'
@@ -36,7 +33,7 @@ let memberIds: string[]
 let held: { organisationId: string; gatheringId: string }
 let planned: { organisationId: string; gatheringId: string }
 const attached = Buffer.from('%PDF-1.4\n1 0 obj<<>>endobj\ntrailer<<>>\n%%EOF')
-/** Begins as a formula does. */
+/** Looks like an Excel formula. */
 const title = '=HYPERLINK("x")巡边护河大会'
 const year = new Date(Date.now() + 8 * 3_600_000).getUTCFullYear()
 const begun = earlierToday()
@@ -56,7 +53,7 @@ afterAll(() => testApp.close())
 
 async function planThemeDay(called = '主题党日；护林, 巡山') {
   const params = { organisationId: branch.id, gatheringId: randomUUID() }
-  // In the last days of December too it is of this year.
+  // Keep the date in this year, even in late December.
   const plannedStart = new Date(Math.min(Date.now() + 5 * 86_400_000, Date.parse(`${year}-12-31T23:59:00+08:00`))).toISOString()
   await recorder.call(meetings.putGathering, {
     params,
@@ -121,7 +118,7 @@ async function holdGeneralMeeting() {
   return params
 }
 
-/** Asks for bytes, with what the answer's headers say. */
+/** Downloads a file and returns its content and response headers. */
 async function bytesOf(person: Person, operation: Operation, params: Record<string, string>, query: Record<string, string> = {}) {
   const path = placeOf(operation).replaceAll(/:([A-Za-z]+)/g, (_all, name: string) => params[name] ?? '')
   const answer = await testApp.app.http.inject({ method: 'GET', url: path, query, headers: person.headers })
@@ -135,10 +132,10 @@ async function bytesOf(person: Person, operation: Operation, params: Record<stri
   }
 }
 
-describe('on A4', () => {
+describe('PDFs', () => {
   const paper = (person: Person, params: Record<string, string>, kind: string) => bytesOf(person, contract.getPaper, params, { kind })
 
-  test('the minutes say when, where, who came, who did not and why, item by item, with the vote and the fingerprint', async () => {
+  test('minutes contain the place, attendance, leave reasons, agenda, votes and digest', async () => {
     const { content, mediaType, name } = await paper(recorder, held, 'MINUTES')
     expect(mediaType).toBe('application/pdf')
     expect(name).toMatch(/^甲村党支部_\d{4}-\d\d-\d\d_=HYPERLINK\( x \)巡边护河大会_会议记录\.pdf$/)
@@ -167,7 +164,7 @@ describe('on A4', () => {
     expect(pages).toBeGreaterThan(0)
   })
 
-  test('minutes that were changed in the database after they were confirmed say so instead of their fingerprint', async () => {
+  test('minutes altered in the database after confirmation show a warning instead of the digest', async () => {
     const minutesAre = (change: string) =>
       testApp.inside((ctx) => ctx.query(sql`update meetings.gathering set minutes = ${sql.raw(change)} where id = ${held.gatheringId}`))
     await minutesAre(`minutes || '。'`)
@@ -177,18 +174,18 @@ describe('on A4', () => {
     expect(text).not.toContain('记录指纹')
   })
 
-  test('a member reads them without the reasons of others', async () => {
+  test("a member's copy of the minutes omits leave reasons", async () => {
     const { text } = readPdf((await paper(member, held, 'MINUTES')).content)
     expect(text).toContain('（请假）')
     expect(text).not.toContain('巡边）')
   })
 
-  test('the same record is the same file, byte for byte', async () => {
+  test('the same record gives a byte-identical file', async () => {
     const [one, two] = [await paper(recorder, held, 'MINUTES'), await paper(recorder, held, 'MINUTES')]
     expect(one.content.equals(two.content)).toBe(true)
   })
 
-  test('notice, sign-in sheet and resolutions are written; what has nothing in it is refused with a sentence', async () => {
+  test('renders the notice, sign-in sheet and resolutions, and rejects empty or out-of-scope documents', async () => {
     expect(readPdf((await paper(member, planned, 'NOTICE')).content).text).toMatch(/关于开展主题党日的通知.*全体党员：.*护林.*活动室/s)
     const sheet = readPdf((await paper(recorder, planned, 'SIGN_IN_SHEET')).content).text
     for (const { name } of (await recorder.call(meetings.getGathering, { params: planned })).roster) expect(sheet).toContain(name)
@@ -212,8 +209,8 @@ describe('on A4', () => {
   })
 })
 
-describe('as Excel', () => {
-  test('the ledger has real dates and numbers, a head that stays and filters, and nothing that Excel would reckon', async () => {
+describe('Excel ledgers', () => {
+  test('have typed dates and numbers, a frozen header with filters, and no formulas', async () => {
     const { content, name } = await bytesOf(recorder, contract.getGatheringLedger, { organisationId: branch.id }, { year: String(year) })
     expect(name).toBe(`甲村党支部_${year}年度会议活动台账.xlsx`)
     const book = new exceljs.Workbook()
@@ -237,8 +234,7 @@ describe('as Excel', () => {
     expect(duties.name).toContain('应办事项台账')
   })
 
-  // Was: for one table of the year somebody opened 47 branches and took away 94 files.
-  test('a committee has the year of all its branches in one table, a row each', async () => {
+  test("a committee's summary has one row per branch", async () => {
     await testApp.catchUp()
     const town = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委')
     const organisationId = testApp.node('甲镇党委').id
@@ -256,8 +252,7 @@ describe('as Excel', () => {
 
 const isFormula = (value: unknown) => typeof value === 'object' && value !== null && 'formula' in value
 
-// Was: the roll by whether they vote and then by the number of the character, the list by pinyin.
-test('people stand in the same order on the roll, on paper and in the list of members', async () => {
+test('the roster, the sign-in sheet and the member list have the same order', async () => {
   const { items } = await secretary.call(listMembers, { params: { organisationId: branch.id } })
   const { roster } = await recorder.call(meetings.getGathering, { params: planned })
   expect(roster.map(({ name }) => name)).toEqual(items.map(({ name }) => name))
@@ -266,11 +261,11 @@ test('people stand in the same order on the roll, on paper and in the list of me
   expect(places).toEqual(places.toSorted((a, b) => a - b))
 })
 
-describe('as a calendar', () => {
+describe('calendar feeds', () => {
   const token = () => randomBytes(32).toString('base64url')
   const read = (secret: string) => bytesOf(testApp.stranger, contract.readFeed, { token: secret })
 
-  test('of one’s own says when, where and what, and no name; it is made once, listed, and gone when revoked', async () => {
+  test('a personal feed has time, place and title but no names, is created once, and returns 404 when revoked', async () => {
     const [feedId, secret] = [randomUUID(), token()]
     const body = { token: secret, label: '我的手机' }
     const made = await member.call(contract.putFeed, { params: { feedId }, body })
@@ -286,7 +281,7 @@ describe('as a calendar', () => {
     const { roster } = await recorder.call(meetings.getGathering, { params: planned })
     for (const { name } of roster) expect(content.toString()).not.toContain(name)
     expect(content.toString()).not.toMatch(/ATTENDEE|ORGANIZER|DESCRIPTION|巡边排班/)
-    // A reader need not wait until it is written down that they read.
+    // The response does not wait for `readOn` to be saved.
     await expect
       .poll(async () => (await member.call(contract.listFeeds)).items)
       .toMatchObject([{ id: feedId, label: '我的手机', readOn: expect.any(String) as string }])
@@ -296,7 +291,7 @@ describe('as a calendar', () => {
     expect(await read(secret)).toMatchObject({ status: 404 })
   })
 
-  test('keeps the hash of its secret and nothing else', async () => {
+  test('only a keyed hash of the token is stored', async () => {
     const [feedId, secret] = [randomUUID(), token()]
     await member.call(contract.putFeed, { params: { feedId }, body: { token: secret, label: '平板' } })
     const [row] = await testApp.inside((ctx) =>
@@ -308,7 +303,7 @@ describe('as a calendar', () => {
     expect(row?.all).not.toContain(createHash('sha256').update(secret).digest('hex'))
   })
 
-  test('of a branch is read by those who may see its life, and closes when the post ends', async () => {
+  test('a branch feed needs read access, and stops when the post ends', async () => {
     const guest = await testApp.signIn('RECORDER', branch, { name: '王帮办' })
     const [feedId, secret] = [randomUUID(), token()]
     await guest.call(contract.putFeed, { params: { feedId }, body: { token: secret, organisationId: branch.id, label: '办公电脑' } })
@@ -319,8 +314,8 @@ describe('as a calendar', () => {
     expect(await read(secret)).toMatchObject({ status: 404 })
   })
 
-  // Was: SEQUENCE:0 for ever, DTSTAMP when it begins, and ninety minutes for everything, so that programs kept the old time.
-  test('replaces what was moved or called off, and is as long as it is planned', async () => {
+  // Calendar apps keep the old time unless SEQUENCE increases.
+  test('an event has its planned duration, and a higher SEQUENCE after each change or cancellation', async () => {
     const secret = token()
     await secretary.call(contract.putFeed, {
       params: { feedId: randomUUID() },
@@ -350,8 +345,8 @@ describe('as a calendar', () => {
     expect(await seen()).toMatchObject({ number: 3, status: 'CANCELLED' })
   })
 
-  // Was: two hundred were read, those below among them, and only then those of others left out.
-  test('of a committee has its own however many are planned below it', async () => {
+  // The organisation filter must apply before the row limit.
+  test("a committee's feed has its own gatherings even when its branches have over 200", async () => {
     const town = testApp.node('甲镇党委')
     const own = randomUUID()
     const plan = ({ county, id, path }: Node, count: number, first = randomUUID()) =>
@@ -375,7 +370,7 @@ describe('as a calendar', () => {
   })
 })
 
-describe('a year in one file', () => {
+describe('a yearbook', () => {
   const bind = async (form: 'PDF' | 'ZIP') => {
     const params = { organisationId: branch.id, yearbookId: randomUUID() }
     const asked = await recorder.call(contract.putYearbook, { params, body: { year, form } })
@@ -392,7 +387,7 @@ describe('a year in one file', () => {
     }
   }
 
-  test('each particular of the branch stands on its cover', async () => {
+  test("shows all of the branch's particulars on its cover", async () => {
     const params = { organisationId: branch.id }
     const { version } = await secretary.call(getOrganisation, { params })
     const known = Object.fromEntries(
@@ -406,7 +401,7 @@ describe('a year in one file', () => {
     for (const name of particulars) expect(cover).toContain(`${particulars.words[name].zh}：${known[name]}`)
   })
 
-  test('is bound by a job, with contents and page numbers, and as a zip whose every checksum holds', async () => {
+  test('is built by a job, as a PDF with contents or as a zip with valid checksums', async () => {
     const [pdf, zip, dropped] = [await bind('PDF'), await bind('ZIP'), await bind('PDF')]
     await recorder.call(contract.dropYearbook, { params: dropped })
     await testApp.app.startWorker()
@@ -451,8 +446,8 @@ describe('a year in one file', () => {
     expect(await neighbour.refusal(contract.getYearbookFile, { params: under })).toMatchObject({ status: 404 })
   })
 
-  // Was: taken on, and then refused by the job.
-  test('of a committee is bound for its clerk', async () => {
+  // The route and the job must apply the same permission rule.
+  test('can be built for a committee by its administrator', async () => {
     const clerk = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委')
     const params = { organisationId: testApp.node('甲镇党委').id, yearbookId: randomUUID() }
     await clerk.call(contract.putYearbook, { params, body: { year, form: 'PDF' } })
@@ -470,8 +465,8 @@ describe('a year in one file', () => {
     return { params, bound: await ready(params) }
   }
 
-  // Was: half of 𠮷 at the end of a name, and the zip stood at “working” for ever.
-  test('names its files with whole characters, and no longer than a file system takes', async () => {
+  // Truncation must not split a surrogate pair such as 𠮷.
+  test('truncates file names at character boundaries, within 255 bytes', async () => {
     const long = `${'巡'.repeat(45)}${'𠮷👨‍👩‍👧'.repeat(12)}`
     await testApp.inside((ctx) => ctx.query(sql`update meetings.gathering set title = ${long} where id = ${held.gatheringId}`))
     const { params, bound } = await zipOf()
@@ -483,7 +478,7 @@ describe('a year in one file', () => {
     expect(names.some((name) => name.includes('巡𠮷'))).toBe(true)
   })
 
-  test('that cannot be made says so on the page, and the house goes on', async () => {
+  test('is marked FAILED when an attachment is unreadable, without crashing the app', async () => {
     const { files } = await recorder.call(meetings.getGathering, { params: held })
     const { path } = await testApp.inside((ctx) => testApp.app.services.files.openHeld(ctx, files[0]?.fileId ?? ''))
     await rename(path, `${path}.away`)
@@ -492,7 +487,7 @@ describe('a year in one file', () => {
     expect(bound).toMatchObject({ state: 'FAILED', failure: { zh: expect.stringContaining('再编制一次') as string } })
   })
 
-  test('is not bound with a post that has ended, and says so', async () => {
+  test('fails with a message when the requester no longer holds the post', async () => {
     const guest = await testApp.signIn('RECORDER', branch)
     const params = { organisationId: branch.id, yearbookId: randomUUID() }
     await testApp.inside(async (ctx) => {
@@ -525,7 +520,7 @@ function readCalendar(text: string): Record<string, string>[] {
   return events
 }
 
-test('two of one name are told apart on the roll and on paper; fellow members read no year of birth', async () => {
+test('namesakes are distinguished in the roster and the PDF, without showing birth years to members', async () => {
   const [one, other] = memberIds.slice(3)
   await testApp.inside((ctx) =>
     ctx.query(sql`
@@ -545,8 +540,7 @@ test('two of one name are told apart on the roll and on paper; fellow members re
   expect((await seen(member)).get(one ?? '')).toBe('甲村第一党小组')
 })
 
-// Was: 𠮷 and 𬎆 printed as boxes.
-test('paper has every character of a name', async () => {
+test('PDFs render rare CJK characters in names', async () => {
   await testApp.inside((ctx) => ctx.query(sql`update members.member set name = '李𬎆𬀪' where id = ${memberIds[0]}`))
   const params = await planThemeDay('𠮷野村的主题党日')
   const { text } = readPdf((await bytesOf(recorder, contract.getPaper, params, { kind: 'SIGN_IN_SHEET' })).content)
@@ -555,8 +549,8 @@ test('paper has every character of a name', async () => {
   expect(text).not.toContain('□')
 })
 
-// Was: minutes of fifty thousand characters held the one thread for seven seconds, as often as any member of the branch asked.
-test('a long record is written while everybody else is answered', async () => {
+// On the main thread, 50,000 characters would block all requests for about seven seconds.
+test('rendering long minutes does not block other requests', async () => {
   const long = Array.from({ length: 50_000 }, (_, n) => String.fromCodePoint(0x4e00 + (n % 6000))).join('')
   await testApp.inside((ctx) => ctx.query(sql`update meetings.gathering set minutes = ${long} where id = ${held.gatheringId}`))
   let isWritten = false

@@ -1,4 +1,4 @@
-/** Papers of a floating member: the pass for somebody without a phone, the letters, the list. */
+/** Documents for floating members: the printed pass, the membership letter and the Excel list. */
 import { randomUUID } from 'node:crypto'
 import exceljs from 'exceljs'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -23,7 +23,7 @@ afterAll(() => testApp.close())
 const copyText = (id: string) =>
   testApp.inside((ctx) => ctx.get(sql<{ text: string }>`select text from floating.copy where id = ${id}`)).then(({ text }) => text)
 
-test('a printed pass is good beside the one on the phone, and the same id prints the same copy', async () => {
+test('a printed pass and the phone pass are both valid, and printing can be repeated with the same id', async () => {
   const phone = await bound(story.member)
   const copyId = randomUUID()
   const print = () => story.secretary.ask(printPass, { params: { organisationId: story.home, registrationId, copyId } })
@@ -37,7 +37,7 @@ test('a printed pass is good beside the one on the phone, and the same id prints
   expect((await verify(await shown(phone), trust, new Date())).outcome).toBe('VALID')
 })
 
-test('letters and the list', async () => {
+test('returns the letter as a PDF and the list as a workbook', async () => {
   const letter = await story.secretary.ask(getLetter, { params: { organisationId: story.home, registrationId } })
   expect((letter.body as Buffer).subarray(0, 5).toString()).toBe('%PDF-')
   const { body } = await story.secretary.ask(getFloatingList, { params: { organisationId: story.home } })

@@ -1,4 +1,4 @@
-/** 流动党员活动证 on A4, and the letters that take its place or follow it. */
+/** PDFs of the activity pass (流动党员活动证) and the membership letter for floating members. */
 import { floatReasons } from '#contract/party-life/floating'
 import type { printCopy } from '#modules/party-life/floating'
 import { maskName, qrLevel } from '#pass'
@@ -10,9 +10,9 @@ import { formatDay } from './format.ts'
 
 type Printed = Awaited<ReturnType<typeof printCopy>>
 
-/** A code that a scanner reads at arm's length. */
+/** QR code size in points, large enough to scan at arm's length. */
 const codeSide = 196
-/** Twenty characters are large enough on less. */
+/** The letter's code has only twenty characters, so it can be smaller. */
 const letterSide = 84
 
 export async function writePass(
@@ -54,14 +54,14 @@ interface LetterOf {
   reason: (typeof floatReasons)[number]
   from: string
   until: string | null
-  /** Its number and day; undefined when it is printed before it has been written down, and numbered by hand. */
+  /** The letter's number and date. Undefined if it is printed before it is recorded; it is then numbered by hand. */
   written: { number: string; on: string; code: string | null } | undefined
 }
 
-/** These are nobody's business on a letter. */
+/** Private reasons, which the letter omits. */
 const unsaid: readonly string[] = ['RETIREMENT_MOVE', 'OTHER']
 
-/** 党员证明信, to be signed and sealed by hand. */
+/** Writes the membership letter (党员证明信), to be signed and stamped by hand. */
 export async function writeLetter(
   { name, home, place, reason, from, until, written }: LetterOf,
   now: Date,

@@ -1,6 +1,6 @@
 /**
- * An A4 document written from top to bottom, in the manner of offices (after GB/T 9704-2012: 28 characters of 16 pt in a line, 22 lines
- * on a page, title 22 pt centred, page number between dashes at the outer edge). Lengths are in points.
+ * Builds an A4 PDF from top to bottom in the official style of GB/T 9704-2012: 28 characters of 16 pt per line, 22 lines per page, a
+ * centred 22 pt title, and the page number between dashes at the outer edge. Lengths are in points.
  */
 // oxlint-disable-next-line import/no-named-as-default -- its types know only the default
 import PDFDocument from 'pdfkit'
@@ -17,11 +17,11 @@ const lowest = page.height - page.bottom
 const quiet = '#555555'
 const pine = '#0B6E5B'
 
-/** Body sizes and the distance from line to line. */
+/** Text styles: font size and line height (`lead`). */
 export const body = { size: 16, lead: 29 } as const
 export const small = { size: 14, lead: 25 } as const
 export const note = { size: 11, lead: 18 } as const
-/** The band below the text of a page: small print, code, page number. */
+/** The footer, which holds small print, a QR code and the page number. */
 const foot = { size: 7.5, lead: 11.5, code: 54 } as const
 const cell = { size: 12, lead: 20 } as const
 const cellPadding = 6
@@ -37,14 +37,14 @@ export interface Cell {
   align?: 'left' | 'center'
 }
 
-/** A cell in the middle of its column. */
+/** Creates a centred table cell. */
 export const centred = (text: string, bold = false): Cell => ({ text, align: 'center', bold })
 
 export interface SheetOptions {
   title: string
-  /** Stands small at the foot of every page, so that a loose page is found again. */
+  /** Footer text on every page, which identifies a loose page. */
   foot: string
-  /** When what it says was fixed; nothing else of the time of printing gets into the file. */
+  /** The PDF's creation date: when the content became final. The time of printing is never written to the file. */
   at: Date
 }
 
@@ -53,7 +53,7 @@ export class PdfDocument {
   readonly #chunks: Buffer[] = []
   readonly #ended: Promise<void>
   readonly #options: SheetOptions
-  /** What is said at the foot of a page in the place of the usual words. */
+  /** Verification footers by page index. They replace the normal footer. */
   readonly #proofs = new Map<number, { url: string; lines: readonly string[] }>()
   #y: number = page.top
 
@@ -89,28 +89,28 @@ export class PdfDocument {
     return this.#doc.bufferedPageRange().count
   }
 
-  /** A place others lead to, and a line of the reader's outline. */
+  /** Adds a link target and a bookmark at the current position. */
   mark(name: string, title: string): void {
     this.#doc.addNamedDestination(name, 'XYZ', 0, page.height - this.#y + 24, null)
     this.#doc.outline.addItem(title)
   }
 
-  /** Space before what follows, not at the top of a page. */
+  /** Adds vertical space, except at the top of a page. */
   gap(points: number): void {
     if (this.#y > page.top) this.#y += points
   }
 
-  /** Goes on so far below the top of the page, or where it is when that is further down. */
+  /** Moves down to this distance from the top margin. Never moves up. */
   goDown(points: number): void {
     this.#y = Math.max(this.#y, page.top + points)
   }
 
-  /** Begins a new page unless so much still fits on this one. */
+  /** Starts a new page if less than this height remains. */
   keep(points: number): void {
     if (this.#y + points > lowest) this.newPage()
   }
 
-  /** The title, each line centred. */
+  /** Writes a title, with each line centred. */
   title(...lines: string[]): void {
     for (const line of lines.flatMap((text) => this.#pen.lines([{ text, bold: true }], 22, textWidth))) {
       this.keep(36)
@@ -129,7 +129,7 @@ export class PdfDocument {
     }
   }
 
-  /** A heading that stays with what follows. */
+  /** Writes a heading, and keeps it on the same page as the next line. */
   heading(text: string, style: Style = body): void {
     this.gap(style.lead / 4)
     this.keep(style.lead * 2)
@@ -137,8 +137,8 @@ export class PdfDocument {
   }
 
   /**
-   * A paragraph, indented by two characters. Line ends in the text begin new ones.
-   * @param tail space that stays with its last two lines on one page, so that what ends the document never stands there alone
+   * Writes a paragraph, indented by two characters by default. Each line break starts a new paragraph.
+   * @param tail height to reserve after the last two lines, so that the closing block is never alone on a page
    */
   paragraph(content: string | readonly Run[], style: Style = body, indent = style.size * 2, tail = 0): void {
     const runs = typeof content === 'string' ? [{ text: content }] : content
@@ -154,7 +154,7 @@ export class PdfDocument {
     }
   }
 
-  /** One line at the right edge, so many characters in from it. */
+  /** Writes one right-aligned line, `inset` characters from the margin. */
   right(text: string, style: Style = body, inset = 4): void {
     this.keep(style.lead)
     const [line] = this.#pen.lines([{ text }], style.size, textWidth)
@@ -164,7 +164,9 @@ export class PdfDocument {
     this.#y += style.lead
   }
 
-  /** Who signs it and the day, at the right and never apart. A long name gives up its inset, then its size. */
+  /**
+   * Writes the signing office and the date, right-aligned and on the same page. A long name reduces the inset first, then the font size.
+   */
   closing(office: string, day: string): void {
     const spare = textWidth / body.size - office.length
     const inset = Math.max(0, Math.min(4, spare))
@@ -174,7 +176,7 @@ export class PdfDocument {
     this.right(day, body, inset)
   }
 
-  /** Where people sign: each word followed by a line to write on. */
+  /** Writes each label followed by a signature line. */
   signatures(words: readonly string[], style: Style = small): void {
     const lead = style.lead * 1.7
     this.gap(style.lead)
@@ -192,8 +194,8 @@ export class PdfDocument {
   }
 
   /**
-   * A table with lines around every cell. A row that does not fit goes on on the next page, where the head stands again.
-   * @param columns shares of the width; a row with fewer cells gives the rest to its last
+   * Writes a table with borders. A row that does not fit continues on the next page, below a repeated header.
+   * @param columns relative widths; in a shorter row, the last cell spans the remaining columns
    */
   table(columns: readonly number[], rows: readonly (readonly Cell[])[], options: { head?: readonly Cell[]; height?: number } = {}): void {
     const all = columns.reduce((sum, share) => sum + share, 0)
@@ -219,7 +221,7 @@ export class PdfDocument {
     while (from < most) {
       const room = Math.floor((lowest - this.#y - cellPadding) / cell.lead)
       const isWhole = most - from <= room && this.#y + height <= lowest
-      // A short row is not divided; a long one fills the page first.
+      // Move a short row to the next page. Split a long one.
       if (!isWhole && (room < 3 || most - from <= 6)) {
         this.newPage()
         if (head !== undefined) this.#row(wide, head, height, undefined)
@@ -244,7 +246,7 @@ export class PdfDocument {
     }
   }
 
-  /** A line of the contents: the day in a column of its own, the words, dots, the page number. It leads to `target`. */
+  /** Writes a table-of-contents line that links to `target`: date, text, dot leader and page number. */
   contentsLine(day: string, text: string, pageNumber: string, target: string, style: Style = small): void {
     this.keep(style.lead)
     const measure = this.#pen.measure(style.size)
@@ -266,12 +268,16 @@ export class PdfDocument {
     this.#y += style.lead
   }
 
-  /** Small print and a square code that opens `url`, at the foot of this page: it is the last of what they speak of. */
+  /** Gives the current page a verification footer: small print and a QR code for `url`. Call it on a record's last page. */
   proof(url: string, lines: readonly string[]): void {
     this.#proofs.set(this.pages - 1, { url, lines })
   }
 
-  /** A code in the middle of the text, to be read by any scanner. @param level of error correction @param side in points */
+  /**
+   * Draws a centred QR code.
+   * @param level the error correction level
+   * @param side in points
+   */
   code(text: string, level: 'L' | 'M' | 'Q' | 'H', side: number): void {
     this.keep(side)
     this.#pen.squares(
@@ -283,13 +289,13 @@ export class PdfDocument {
     this.#y += side
   }
 
-  /** A code that opens `url`, at the left margin; what is written next stands beside it. @param side in points */
+  /** Draws a QR code for `url` at the left margin without moving down, so that text can follow beside it. @param side in points */
   codeBeside(url: string, side: number): void {
     this.keep(side)
     this.#pen.code(url, page.left, this.#y, side)
   }
 
-  /** A file inside the PDF. It is not compressed, so that it is found without a reader of PDF. */
+  /** Embeds a file, uncompressed so that it can be extracted without a PDF parser. */
   attach(name: string, type: string, text: string): void {
     const { at } = this.#options
     this.#doc.compress = false
@@ -297,7 +303,7 @@ export class PdfDocument {
     this.#doc.compress = true
   }
 
-  /** A double line around this page, as certificates have it. */
+  /** Draws a certificate's double border on the current page. */
   frame(): void {
     for (const [inset, weight] of [
       [30, 2.4],
@@ -314,7 +320,7 @@ export class PdfDocument {
     return lowest - this.#y
   }
 
-  /** Calls `write` on a page made before, from its top; afterwards writing goes on where it was. */
+  /** Runs `write` at the top of an earlier page, then returns to the current position. */
   onPage(index: number, write: () => void): void {
     const y = this.#y
     this.#doc.switchToPage(index)
@@ -324,7 +330,7 @@ export class PdfDocument {
     this.#y = y
   }
 
-  /** Numbers the pages and gives the file. @param unnumbered pages at the beginning that bear none */
+  /** Adds the footers and returns the PDF. @param unnumbered how many leading pages get no footer or number */
   async finish(unnumbered = 0): Promise<Buffer> {
     assertNoTransaction('a paper')
     for (let i = unnumbered; i < this.pages; i += 1) {
@@ -336,7 +342,10 @@ export class PdfDocument {
     return Buffer.concat(this.#chunks)
   }
 
-  /** Source: GB/T 9704-2012, 7.5: between dashes below the text, odd pages right, even pages left, one character in. */
+  /**
+   * Draws the footer. The page number follows GB/T 9704-2012, 7.5: between dashes, right on odd pages and left on even ones, inset by one
+   * character.
+   */
   #number(n: number, index: number): void {
     const odd = n % 2 === 1
     const [digits] = this.#pen.lines([{ text: `— ${n} —` }], 14, textWidth)

@@ -1,4 +1,4 @@
-/** Writes papers of gatherings in a thread of its own (`paper.ts`): a record may hold fifty thousand characters, which take seconds. */
+/** The worker thread for `paper.ts`. Minutes can have 50,000 characters and take seconds to render. */
 import { parentPort } from 'node:worker_threads'
 import { fonts } from './fonts.ts'
 import { writeMinutes } from './minutes.ts'
@@ -18,10 +18,10 @@ async function write({ gathering, kind, reader, now, options }: Wanted): Promise
   return sheet.finish()
 }
 
-/** One after the other, in the order in which they were asked for. */
+/** Handles one request after the previous one has finished, so that replies stay in order. */
 async function answer(wanted: Wanted, before: Promise<void>): Promise<void> {
   await before
-  // What cannot be written is told to whoever asked, and nobody else's paper ends with it.
+  // Return a failure as a result, so that the worker survives for other requests.
   const written: Written = await write(wanted).catch((error: Error) => ({ failed: error.stack ?? error.message }))
   // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a thread has no target
   parentPort?.postMessage(written)

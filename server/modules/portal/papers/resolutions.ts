@@ -1,4 +1,4 @@
-/** 决议摘录: what was decided, for whoever has to carry it out, without what was said. */
+/** The extract of resolutions (决议摘录): a PDF of the decisions without the discussion. */
 import { inChinese } from '#rules'
 import { proof, type Reader } from './verification.ts'
 import { note, type PdfDocument } from './pdfDocument.ts'
@@ -8,7 +8,7 @@ import { dateOf, type Gathering, kindsOf, tight } from './format.ts'
 export function writeResolutions(sheet: PdfDocument, gathering: Gathering, reader: Reader): void {
   const { organisationName, resolutions, actualStart, plannedStart, place, hostName, verdicts } = gathering
   sheet.title(organisationName, `${kindsOf(gathering)}决议（摘录）`)
-  // What no rule asks of is not said to be met.
+  // Mention the quorum only if a rule requires one.
   const first = verdicts.find(({ ruleId }) => ruleId !== null)
   const heads =
     first === undefined ? '' : `应到会有表决权党员${first.eligible}人，实到${first.present}人，${first.valid ? '符合' : '未达到'}到会要求。`

@@ -39,7 +39,7 @@ const feedLimit = { atOnce: 4, mostWaiting: 200 }
 /** Maximum rows that one person may export per day, across all files, without a second person's approval. */
 const mostAlone = 1000
 
-/** The stations of the province and what they have. */
+/** Enough for all of the province's stations and their equipment. */
 const mostEntries = 50_000
 
 interface Export {
@@ -50,7 +50,10 @@ interface Export {
   query: Record<string, unknown>
 }
 
-/** @throws DomainError AGREEMENT_NEEDED */
+/**
+ * Requires a second approver if the export exceeds the caller's daily row limit.
+ * @throws DomainError AGREEMENT_NEEDED
+ */
 export async function agreedIfLarge(ctx: Context, services: Services, { operation, node, name, rows, query }: Export): Promise<void> {
   if (isWithinDay(ctx, 'export', [operation.id, node.id, query], rows, mostAlone)) return
   await requireApproval(ctx, services, {
@@ -65,7 +68,10 @@ export async function agreedIfLarge(ctx: Context, services: Services, { operatio
 
 type OfYear = Call<typeof contract.getGatheringLedger | typeof contract.getDutyLedger>
 
-/** A ledger of the year asked for, or of this year. An empty one was given too: none on record would say that it was not. */
+/**
+ * Loads the ledger of the requested or current year. An empty export is audited as one row, because zero rows would mean that it was
+ * rejected.
+ */
 async function readLedger<Row>(
   ctx: Context,
   services: Services,
@@ -82,8 +88,8 @@ async function readLedger<Row>(
 }
 
 /**
- * What stands in a letter: who goes where, and under which number it was written.
- * @throws DomainError NOT_FOUND for whoever is no member any more, or is back
+ * Loads a membership letter's data: member, destination and letter number.
+ * @throws DomainError NOT_FOUND if the person is no longer a member or has returned
  */
 async function readLetter(ctx: Context, registration: Awaited<ReturnType<typeof findRegistration>>, mustBeWritten = false) {
   const { id, county, memberId, homeId, name, place, reason, outOn, expectedBackOn, endedOn } = registration

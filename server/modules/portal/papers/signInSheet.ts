@@ -1,11 +1,11 @@
-/** 签到表: names to sign beside. What is already known (leave, signed in on the phone) stands in it, so that nobody is asked twice. */
+/** The sign-in sheet (签到表) as a PDF. It shows known leave and phone sign-ins, so that those members need not sign again. */
 import { capacities, leaveReasons } from '#contract/party-life/meetings'
 import { pointer, type Reader } from './verification.ts'
 import { centred, type PdfDocument } from './pdfDocument.ts'
 import { type Gathering, kindsOf, nameIn, spanOf } from './format.ts'
 
 const rowHeight = 30
-/** Empty lines for those who come without being expected, as far as the page has room. */
+/** Blank rows for unexpected attendees, if they fit on the page. */
 const mostSpareRows = 3
 
 function known(row: Gathering['roster'][number], reader: Reader): string {

@@ -7,7 +7,7 @@ export const tables: TableDefinition[] = [
     placement: 'distributed',
     by: 'county',
     values: { form: yearbookForms, state: yearbookStates },
-    open: 'who asked for it, never shown',
+    open: 'stores the requester, who is never shown',
   },
-  { table: 'papers.feed', placement: 'local', open: 'found by keyed hash before anybody is known' },
+  { table: 'papers.feed', placement: 'local', open: 'looked up by keyed hash before authentication' },
 ]

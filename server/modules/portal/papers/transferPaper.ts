@@ -1,4 +1,7 @@
-/** 党员组织关系介绍信 in its three parts on one page, as offices know it, and the receipt by itself. Source: TRF-RECEIPT. */
+/**
+ * PDFs of the transfer letter (党员组织关系介绍信), in the standard three parts on one page, and of its separate receipt. Source:
+ * TRF-RECEIPT.
+ */
 import { type Answers, isChosen, isMember, isPerson } from '#procedures'
 import { type Case, type Entry, finished, formOf, type Guide, latest } from './caseFormat.ts'
 import { fonts } from './fonts.ts'
@@ -15,7 +18,7 @@ const said = (answers: Answers, key: string): string => {
   return typeof value === 'string' || typeof value === 'number' ? String(value) : ''
 }
 
-/** Why this letter holds no more; empty while it does. */
+/** Returns a notice of why the letter is no longer valid, or an empty string if it is valid. */
 function voidance(whole: Case, entry: Entry): string {
   const later = whole.entries.slice(whole.entries.indexOf(entry) + 1)
   const next = later.find(({ step }) => step === 'issue')
@@ -88,7 +91,7 @@ function writeReceipt(sheet: PdfDocument, whole: Case, entry: Entry, guide: Guid
   if (of('receiptBy') !== '') sheet.paragraph(`请在${formatDay(of('receiptBy'))}前直接寄回或传真给转出党委。`, note, 0)
 }
 
-/** @returns what writes the paper of this entry; undefined for any other than a letter or a receipt */
+/** @returns a function that renders this entry's document; undefined unless it is a transfer letter or receipt */
 export function transferPaper(whole: Case, entryId: string, guide: Guide, now: Date) {
   const entry = whole.entries.find(({ id }) => id === entryId)
   if (!['transfer', 'transfer-in'].includes(whole.procedure) || entry === undefined || !['issue', 'arrive'].includes(entry.step))

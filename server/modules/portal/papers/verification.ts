@@ -1,14 +1,14 @@
-/** What ties a paper to its record: where the record opens, its fingerprint, and how far it can be relied on. */
+/** PDF footers that link a document to its record: URL, digest and confirmation status. */
 import type { PdfDocument } from './pdfDocument.ts'
 import { type Gathering, isSettled } from './format.ts'
 
-/** Who reads: the address people use, and whether reasons of leave may be told (only to those who keep the record). */
+/** `origin` is the platform's public URL. `tellsReasons` prints leave reasons, and is true only for users who may edit the record. */
 export interface Reader {
   origin: string
   tellsReasons: boolean
 }
 
-/** Where the record opens on a phone. */
+/** Returns the record's URL in the mobile app. */
 const addressOf = (gathering: Gathering, { origin }: Reader) => `${origin}/meetings/${gathering.organisationId}/${gathering.id}`
 
 /** 64 hexadecimal digits in groups of eight, so that they can be compared by eye. */
@@ -16,7 +16,7 @@ export const grouped = (digest: string): string => (digest.match(/.{8}/g) ?? [di
 
 const scan = '扫码打开平台上的原记录，核对指纹、更正和附件；内容以原记录为准。'
 
-/** For what is on record. */
+/** Adds a footer with the record's digest, or with a warning if the record is unconfirmed or was altered. */
 export function proof(sheet: PdfDocument, gathering: Gathering, reader: Reader): void {
   const { digest } = gathering
   const lines =
@@ -32,11 +32,11 @@ export function proof(sheet: PdfDocument, gathering: Gathering, reader: Reader):
   )
 }
 
-/** For what is printed before anything is on record. */
+/** Adds a footer with only a link, for documents printed before the meeting. */
 export function pointer(sheet: PdfDocument, gathering: Gathering, reader: Reader): void {
   sheet.proof(addressOf(gathering, reader), ['扫码在手机上打开，可看最新的时间、地点和议程；有变动以平台通知为准。'])
 }
 
-/** The first digits, for the foot of a page. */
+/** Formats the digest's first digits for a page footer. */
 export const shortDigest = ({ digest, altered }: Gathering): string =>
   digest === null ? '未确认' : altered ? '确认后被改动' : `指纹 ${digest.slice(0, 12)}`

@@ -1,4 +1,4 @@
-/** A vote in words, with its arithmetic. */
+/** Formats a vote and its counts as a Chinese sentence. */
 import { ballots } from '#contract/party-life/meetings'
 import type { Gathering } from './format.ts'
 

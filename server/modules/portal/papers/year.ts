@@ -1,4 +1,4 @@
-/** A branch's year as it is on record: read gathering by gathering through the doors, never all at once. */
+/** Loads a year's records for ledgers and yearbooks, page by page through the other modules' public functions. */
 import type { ReturnsOf } from '#contract/operation'
 import type { listDuties } from '#contract/party-life/duties'
 import { listFloating } from '#modules/party-life/floating'
@@ -9,7 +9,7 @@ import { domainError, type Context, type Node } from '#platform'
 import { addDays } from '#rules'
 import { dayOf, type Gathering } from './format.ts'
 
-/** No branch holds more in a year; beyond, somebody has named a superior, or something is wrong. */
+/** More than any branch has in a year. Exceeding it means that a superior organisation was selected, or the data is wrong. */
 const mostRecords = 600
 const pageSize = 200
 
@@ -27,7 +27,10 @@ const tooMany = (most: number) =>
     `More than ${most} records; choose an organisation below.`,
   )
 
-/** Every row of a list that counts, page by page. @throws DomainError TOO_MANY_RECORDS */
+/**
+ * Reads all pages of a list and returns the rows that pass the filter.
+ * @throws DomainError TOO_MANY_RECORDS
+ */
 export async function all<Row>(
   pageAt: (cursor: { cursor?: string }) => Promise<{ items: readonly Row[]; next: string | null }>,
   counts: (row: Row) => boolean,
@@ -44,10 +47,13 @@ export async function all<Row>(
   return found
 }
 
-/** Gatherings of exactly this organisation (at a group: of the group) that count for the year, the first one first. @throws DomainError TOO_MANY_RECORDS */
+/**
+ * Lists an organisation's or group's own gatherings in a year, oldest first.
+ * @throws DomainError TOO_MANY_RECORDS
+ */
 export async function gatheringsOf(ctx: Context, node: Node, year: number): Promise<Held[]> {
   const branch = await reachOf(ctx, node)
-  // One planned for the last days of a year may have been held in the next, and count there.
+  // Widen the range, because a gathering planned for late December may have been held in January and count there.
   const span = { from: addDays(`${year}-01-01`, -45), until: addDays(`${year}-12-31`, 45), limit: pageSize }
   const rows = await all(
     (cursor) => listOwnGatherings(ctx, { ...branch, path: node.path }, { ...span, ...cursor }),
@@ -58,13 +64,19 @@ export async function gatheringsOf(ctx: Context, node: Node, year: number): Prom
     .sort((a, b) => (a.day < b.day || (a.day === b.day && a.id < b.id) ? -1 : 1))
 }
 
-/** One whole record. @throws DomainError NOT_FOUND */
+/**
+ * Loads one gathering's full record.
+ * @throws DomainError NOT_FOUND
+ */
 export const gatheringAt = async (ctx: Context, node: Node, id: string): Promise<Gathering> =>
   getGathering(ctx, await reachOf(ctx, node), id)
 
 export type Duty = ReturnsOf<typeof listDuties>['items'][number]
 
-/** Duties of exactly this organisation whose period ends in the year, the first period first. @throws DomainError TOO_MANY_RECORDS */
+/**
+ * Lists an organisation's own duties whose period ends in the year, oldest first.
+ * @throws DomainError TOO_MANY_RECORDS
+ */
 export async function dutiesOf(ctx: Context, node: Node, year: number): Promise<Duty[]> {
   const span = { from: `${year}-01-01`, until: `${year}-12-31`, limit: pageSize, reach: 'own' as const }
   const found = await all(
@@ -74,10 +86,10 @@ export async function dutiesOf(ctx: Context, node: Node, year: number): Promise<
   return found.sort((a, b) => (a.periodEnd < b.periodEnd || (a.periodEnd === b.periodEnd && a.ruleId < b.ruleId) ? -1 : 1))
 }
 
-/** What a year asked of one organisation, by rule. */
+/** One organisation's duty totals for a year, by rule. */
 export interface BranchYear {
   name: string
-  /** Its superiors below the one that asks. */
+  /** Its ancestors below the requesting organisation. */
   trail: string
   rules: ReadonlyMap<string, YearBelow>
 }
@@ -85,7 +97,10 @@ export interface BranchYear {
 /** A prefecture has 9,000. */
 const mostBranches = 20_000
 
-/** The year of every organisation below that duties are kept of, place by place. @throws DomainError TOO_MANY_RECORDS */
+/**
+ * Returns the year's duty totals of every subordinate organisation that has duties, in tree order.
+ * @throws DomainError TOO_MANY_RECORDS
+ */
 export async function yearsBelow(ctx: Context, node: Node, year: number): Promise<BranchYear[]> {
   if ((await getOrganisation(ctx, node.id)).below > mostBranches) throw tooMany(mostBranches)
   const branches = [...Map.groupBy(await sumYear(ctx, node, year), ({ path }) => path)]
@@ -106,10 +121,13 @@ export async function yearsBelow(ctx: Context, node: Node, year: number): Promis
 
 export type FloatingRow = Awaited<ReturnType<typeof listFloating>>['items'][number]
 
-/** Rows of a list of floating members at most: a prefecture has 16,000. */
+/** A prefecture has 16,000 floating members. */
 const mostFloating = 40_000
 
-/** Floating members of an organisation and those below, who are out or who are guests. @throws DomainError TOO_MANY_RECORDS */
+/**
+ * Lists the outbound or inbound floating members of an organisation's subtree.
+ * @throws DomainError TOO_MANY_RECORDS
+ */
 export const floatingOf = (ctx: Context, node: Node, side: 'OUT' | 'IN'): Promise<FloatingRow[]> =>
   all(
     (cursor) => listFloating(ctx, node, { side, q: '', all: 'false', limit: pageSize, ...cursor }),

@@ -1,4 +1,4 @@
-/** 年度档案 as one PDF: cover, contents with page numbers, what was asked and done, then every record from its own page on. */
+/** The yearbook (年度档案) as one PDF: cover, table of contents, duty summary, and each record starting on a new page. */
 import { dutyStates } from '#contract/party-life/duties'
 import { gatheringStates } from '#contract/party-life/meetings'
 import { particulars } from '#contract/directory/particulars'
@@ -11,11 +11,11 @@ import { centred, note, PdfDocument, small } from './pdfDocument.ts'
 import { formatDay, type Gathering, isSettled, tight } from './format.ts'
 import type { Duty, Held } from './year.ts'
 
-/** Lines of the contents on a page. */
+/** Table-of-contents lines per page. */
 const linesOnPage = 24
 
 interface Entry {
-  /** 3月5日, before what it is; empty for what belongs to no day. */
+  /** The date shown before the title, such as 3月5日. Empty for undated sections. */
   day: string
   text: string
   target: string
@@ -32,7 +32,7 @@ function periodInWords(period: string): string {
   return period === '-' ? '—' : '全年'
 }
 
-/** Whose year it is. */
+/** The organisation details for the cover. */
 type Bound = Pick<Awaited<ReturnType<typeof getOrganisation>>, 'shortName' | 'particulars'>
 
 export class Yearbook {
@@ -43,7 +43,7 @@ export class Yearbook {
   readonly #contents: number[]
   readonly #entries: Entry[] = []
 
-  /** @param held what counts for the year, so that the contents get the pages they need */
+  /** @param held the year's gatherings, used to reserve enough pages for the table of contents */
   constructor(fonts: Fonts, { shortName: name, particulars: known }: Bound, year: number, held: readonly Held[], reader: Reader) {
     this.#name = name
     this.#year = year
@@ -79,7 +79,7 @@ export class Yearbook {
     this.#sheet.mark(target, `${day} ${text}`.trim())
   }
 
-  /** What the rules asked for in the year, and what was done. */
+  /** Adds the table of required and completed duties. */
   duties(rows: readonly Duty[]): void {
     this.#begin('应办事项一览', 'duties')
     const sheet = this.#sheet
@@ -108,7 +108,7 @@ export class Yearbook {
     writeMinutes(this.#sheet, gathering, this.#reader)
   }
 
-  /** What was planned and has no confirmed record, so that the year is told whole. */
+  /** Adds the list of planned gatherings that have no confirmed record. */
   without(rows: readonly Held[]): void {
     if (rows.length === 0) return
     this.#begin('未形成记录的安排', 'without')
@@ -120,7 +120,7 @@ export class Yearbook {
     )
   }
 
-  /** Writes the contents into the pages kept for them and gives the file. The cover and the contents bear no number. */
+  /** Fills in the table of contents and returns the PDF. The cover and contents have no page numbers. */
   finish(): Promise<Buffer> {
     const sheet = this.#sheet
     const before = (this.#contents.at(-1) ?? 0) + 1

@@ -1,6 +1,6 @@
 /**
- * Acts of many authors that arrive at the same time are done in one transaction. Sign-ins come by the thousand when a valley is back in range:
- * those go through one statement each for receipts, attendance and new receipts; everything else, and whatever is not plainly done, one by one.
+ * Runs concurrent offline commands from many users in one transaction. Sign-ins arrive by the thousand when an area regains signal, so they
+ * use three bulk steps: read receipts, write attendance, write receipts. Other commands and failed sign-ins run one by one.
  */
 import { signInToGathering } from '#contract/party-life/attendance'
 import type * as contract from '#contract/portal/sync'
@@ -12,7 +12,7 @@ import { type Arrived, arrivedOf, type Executed, keepReceipts, keyOf, receiptsOf
 
 type Asked = Arrived & { language: Caller['language'] }
 
-/** @returns a receipt or a refusal for each, in order */
+/** @returns a receipt or an error for each call, in order */
 export async function executeTogether(
   services: Pick<Services, 'perform' | 'performTogether'>,
   ctx: Context,
@@ -37,7 +37,9 @@ async function alone(services: Pick<Services, 'perform'>, ctx: Context, { accoun
   }
 }
 
-/** Sign-ins that arrived before, or are done now without a word. The same act twice is left to whoever comes after: it finds the receipt. */
+/**
+ * Handles the sign-ins that already have a receipt or succeed in bulk. A duplicate within the batch runs afterwards and finds the receipt.
+ */
 async function signInTogether(
   { performTogether }: Pick<Services, 'performTogether'>,
   ctx: Context,

@@ -1,7 +1,7 @@
-/** Remembers when each gathering last changed, so that a phone that comes back after weeks is sent only what it has not seen. */
+/** Records the revision at which each gathering last changed, so that a phone downloads only what changed while it was offline. */
 import { type Context, type Event, type Projection, put, sql } from '#platform'
 
-/** The gathering an event is about: it names one, or it happened to one. */
+/** Returns the event's gathering id, from its data or its subject. */
 function gatheringOf({ type, subjectId, data }: Event): string | undefined {
   const { gatheringId } = data
   if (typeof gatheringId === 'string') return gatheringId
@@ -23,18 +23,18 @@ export const changes: Projection = {
     const revisions = [...changed.values()].map((gathering) => ({ ...gathering, revision: number }))
     await ctx.query(put('sync.change', ['county', 'gatheringId'], revisions))
   },
-  // The count of revisions goes on, so that every phone sees everything once more.
+  // The revision counter is not reset, so after a rebuild every phone downloads the gatherings again.
   async reset(ctx) {
     await ctx.query(sql`delete from sync.change`)
   },
 }
 
-/** How far the changes have been counted. */
+/** Returns the latest revision number. */
 export async function revisionNow(ctx: Context): Promise<number> {
   return (await ctx.get(sql<{ number: number }>`select number from sync.revision`)).number
 }
 
-/** Those of these gatherings of a county that changed after a revision. */
+/** Returns the ids of those given gatherings that changed after a revision. */
 export async function changedSince(ctx: Context, county: string, gatheringIds: readonly string[], revision: number): Promise<Set<string>> {
   const rows = await ctx.query(sql<{ id: string }>`
     select gathering_id as id from sync.change

@@ -1,10 +1,10 @@
-/** The device's clock may be days off: what it said is corrected by the estimated offset, and nothing happened later than now. */
+/** A device's clock can be days off. This corrects its timestamps by the estimated offset, and caps them at the current time. */
 import type { ActInput } from './incomingCommand.ts'
 
-/** Fields that hold what the device's clock said. */
+/** Fields that hold device timestamps. */
 const said = new Set(['at', 'deviceAt'])
 
-/** The first moment a date can say. */
+/** The minimum value of a JavaScript Date. */
 const earliest = -8.64e15
 
 const corrected = (moment: string, offsetMs: number, now: Date): string =>
@@ -21,7 +21,7 @@ function correctedIn(value: unknown, offsetMs: number, now: Date): unknown {
   )
 }
 
-/** The act with every moment of the device's clock as the platform's clock would have said it. */
+/** Returns the command with all device timestamps converted to server time. */
 export function onTime(act: ActInput, now: Date): ActInput {
   const offset = act.offsetMs ?? 0
   return { ...act, deviceAt: corrected(act.deviceAt, offset, now), body: correctedIn(act.body, offset, now) }

@@ -1,6 +1,6 @@
 /**
- * Acts arrive: each is done as its author, in the post the author held when it was done, in the transaction that writes its receipt.
- * A lost answer, a retry, a second tab and a carried package therefore never do anything twice. A refusal is a receipt too.
+ * Executes offline commands ("acts" in the API). Each runs as its author, in the post that it was written in, and in the same transaction
+ * as its receipt. So a retry, a second tab or a relayed package never runs it twice. A rejected command also gets a receipt.
  */
 import { operations } from '#contract'
 import type { Operation } from '#contract/operation'
@@ -15,14 +15,14 @@ const notOffline = () =>
     fields: [{ path: 'body.operation', message: '这件事只能联网办理，请联网后再办 / this can only be done with a network' }],
   })
 
-/** @throws DomainError INVALID when it may not be done without a network */
+/** @throws DomainError INVALID if the operation is not allowed offline */
 function operationOf({ operation: id }: ActInput): Operation {
   const operation = operations.find((o) => o.id === id)
   if (operation?.offline !== true) throw notOffline()
   return operation
 }
 
-/** The author as a caller in the post of the act. A post no longer held is none, and the operation then says what is missing. */
+/** Builds the caller for a command. If the author no longer holds its post, the post is null and the operation's access check decides. */
 export const callerOf = (account: Account, { postId }: ActInput, language: Caller['language']): Caller => ({
   account,
   post: account.posts.find(({ id }) => id === postId) ?? null,
@@ -30,10 +30,10 @@ export const callerOf = (account: Account, { postId }: ActInput, language: Calle
   language,
 })
 
-/** Is this refusal about the moment and not about the act? Then there is no receipt, and the act is sent again. */
+/** Checks whether an error is temporary. Such errors get no receipt, so the device sends the command again. */
 const passes = (error: DomainError): boolean => error.status >= 500 || error.retryAfter !== undefined
 
-/** What becomes of an act that is refused. */
+/** Converts an error to a REFUSED result. */
 function refused(error: DomainError): Done {
   const fields = error.fields.map(({ path, message }) => ({ path, message: inLanguage(message, 'zh') }))
   return {
@@ -45,9 +45,9 @@ function refused(error: DomainError): Done {
 }
 
 /**
- * Does an act once and returns its receipt. The caller of `ctx` may be somebody else: whoever carries it.
- * @param account the author, with the posts of today
- * @throws DomainError ID_TAKEN, and what passes by itself: BUSY, DATABASE_AWAY
+ * Runs a command at most once and returns its receipt. The caller in `ctx` may be a carrier rather than the author.
+ * @param account the author, with their current posts
+ * @throws DomainError ID_TAKEN, and temporary errors: BUSY, DATABASE_AWAY
  */
 export async function executeAct(
   { perform }: Pick<Services, 'perform'>,
@@ -71,6 +71,6 @@ export async function executeAct(
     done = refused(error)
   }
   const [executed] = await keepReceipts(ctx, [[arrived, done]])
-  if (executed === undefined) throw new Error('an act has no receipt')
+  if (executed === undefined) throw new Error('no receipt was saved for the command')
   return executed
 }

@@ -1,4 +1,4 @@
-/** What two people changed without seeing each other: the recorder sees both values and decides. Nothing is dropped silently. */
+/** Conflicts between concurrent edits. Both values are stored and the recorder chooses one, so no edit is silently lost. */
 import { randomUUID } from 'node:crypto'
 import { recordKeepers } from '#contract/roles'
 import type { z } from 'zod'
@@ -13,7 +13,7 @@ import type { Arriving } from './incomingCommand.ts'
 
 type Shown = z.output<typeof Conflict>
 
-/** Keeps both values and tells those who decide. */
+/** Stores a conflict with both values, and notifies the users who can resolve it. */
 export async function leaveToRecorder(
   ctx: Context,
   arriving: Arriving,
@@ -36,7 +36,10 @@ export async function leaveToRecorder(
   ctx.audit({ operation: 'sync.putAct', county, subjectId: gatheringId, rows: 1 }, caller)
 }
 
-/** One's own word about being there said anew, while the one before waits: it takes that one's place, and nobody is asked again. @returns did one wait? */
+/**
+ * Updates the member's open attendance conflict with their newer value, without a second notification.
+ * @returns true if there was an open conflict
+ */
 async function saysAnew(ctx: Context, county: string, { id: actId, caller, act }: Arriving, mine: unknown): Promise<boolean> {
   const waiting = await ctx.query(sql`
     update sync.conflict set mine = ${JSON.stringify(mine)}::jsonb, act_id = ${actId}, device_at = ${act.deviceAt}
@@ -66,7 +69,7 @@ interface Row extends Omit<Shown, 'recordTitle' | 'fieldName'> {
 
 const columns = sql`id, organisation_id, gathering_id as "recordId", field, mine, theirs, by_name, device_at, received_at`
 
-/** What is still open in an organisation, oldest first; 200 at most. */
+/** Lists up to 200 open conflicts of an organisation, oldest first. */
 export async function listConflicts(ctx: Context, node: Node): Promise<{ items: Shown[] }> {
   const rows = await ctx.query(sql<Omit<Row, 'operation'>>`
     select ${columns} from sync.conflict where county = ${node.county} and organisation_id = ${node.id} and settled_at is null
@@ -84,7 +87,7 @@ export async function listConflicts(ctx: Context, node: Node): Promise<{ items: 
   }
 }
 
-/** Settles one: theirs stays, or mine is written as the one who decides. Deciding twice alike decides once. */
+/** Resolves a conflict. THEIRS keeps the stored value; MINE writes the offline value as the resolving user. Idempotent. */
 export async function settleConflict(
   ctx: Context,
   perform: Services['perform'],
@@ -121,7 +124,7 @@ async function write(ctx: Context, perform: Services['perform'], row: Row): Prom
     return
   }
   const operation = operations.find(({ id }) => id === row.operation)
-  if (document === undefined || operation === undefined) throw new Error(`${row.operation} is no document`)
+  if (document === undefined || operation === undefined) throw new Error(`${row.operation} is not a mergeable document`)
   const whole = (await perform(ctx, document.read, caller, { params })) as z.output<typeof Gathering>
   await perform(ctx, operation, caller, { params, body: { ...document.content(whole), [row.field]: row.mine, version: whole.version } })
 }

@@ -1,7 +1,6 @@
 /**
- * The same histories as web/shared/offline/exchange.test.ts over the real platform: acts of three people on one gathering arrive in
- * any interleaving, cut off after they were done, again, at once and out of order. Each is done exactly once, no value is lost, and
- * whatever is asked afterwards gives the same.
+ * The simulation of web/shared/offline/exchange.test.ts, run against the real server. Three users' commands on one gathering arrive
+ * interleaved, duplicated, concurrently and out of order. Each must run exactly once, lose no value, and return the same receipt on retry.
  */
 import { randomUUID } from 'node:crypto'
 import fc from 'fast-check'
@@ -62,7 +61,7 @@ type Step = typeof step extends fc.Arbitrary<infer S> ? S : never
 
 async function live(steps: readonly Step[]): Promise<void> {
   const [first] = people
-  if (first === undefined) throw new Error('nobody is here')
+  if (first === undefined) throw new Error('no such test user')
   const { params, at } = await beginThemeDay(first, testApp.node('甲村党支部'))
   const begun = await look(first, params)
   const seen: Whole[] = people.map(() => begun)
@@ -70,7 +69,7 @@ async function live(steps: readonly Step[]): Promise<void> {
   let seq = 0
   for (const each of steps) {
     const [person, sight] = [people[each.who], seen[each.who]]
-    if (person === undefined || sight === undefined) throw new Error('nobody is here')
+    if (person === undefined || sight === undefined) throw new Error('no such test user')
     seq += 1
     const common = { params: { ...params }, postId: person.postId, seq, deviceAt: new Date().toISOString(), offsetMs: 0 }
     if (each.do === 'mark') {
@@ -106,7 +105,7 @@ async function live(steps: readonly Step[]): Promise<void> {
   const settled = new Set(receipts.map(({ actId, receivedAt }) => `${actId} ${receivedAt}`))
   expect(settled.size).toBe(written.length)
   expect(receipts.filter(({ outcome }) => outcome === 'REFUSED')).toEqual([])
-  // Every value was on record or lies before the recorder.
+  // Every value was either stored or is in an open conflict.
   const { items } = await first.call(listConflicts, { params: { organisationId: params.organisationId } })
   const open = items.filter(({ recordId }) => recordId === params.gatheringId)
   const said = (value: unknown, text: string) => JSON.stringify(value).includes(`"${text}"`)
@@ -123,7 +122,7 @@ async function live(steps: readonly Step[]): Promise<void> {
 }
 
 test(
-  `acts that arrive in any way are done once and lose nothing, in ${histories} histories (SEED=${seed})`,
+  `commands run once and lose no value in any delivery order, in ${histories} simulations (SEED=${seed})`,
   { timeout: 600_000 },
   async () => {
     console.log(`sync on PostgreSQL: ${histories} histories, SEED=${seed}`)

@@ -1,4 +1,4 @@
-/** An act on its way through the platform, and what becomes of it. */
+/** Types for an offline command and its result. */
 import type { z } from 'zod'
 import type { Operation } from '#contract/operation'
 import type { Act, outcomes } from '#contract/portal/sync'
@@ -6,7 +6,7 @@ import type { Caller, LocalizedText } from '#platform'
 
 export type ActInput = z.output<typeof Act>
 
-/** One act on its way: who, what, in the platform's time. */
+/** A command that is ready to run, with its timestamps in server time. */
 export interface Arriving {
   id: string
   operation: Operation

@@ -1,4 +1,4 @@
-/** Working without a network: acts and their receipts, and what two people changed at once. */
+/** Offline support: queued commands and their receipts, conflicts, relayed packages and the offline snapshot. */
 import type { Module } from '#platform'
 import { changes } from './changes.ts'
 import { followOrganisations } from './projections.ts'

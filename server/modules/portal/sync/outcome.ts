@@ -1,4 +1,4 @@
-/** What becomes of an act when others wrote meanwhile: done, merged, or left to a person to decide (contract/portal/merge.ts). */
+/** Applies an offline command to data that may have changed since. The outcome is DONE, MERGED or CONFLICT (contract/portal/merge.ts). */
 import type { z } from 'zod'
 import { askLeave, putAttendance, signInToGathering } from '#contract/party-life/attendance'
 import { type Case, numberInParts, openCase } from '#contract/core/cases'
@@ -15,7 +15,10 @@ type Whole = z.output<typeof Gathering>
 
 const done = (answer: unknown): Done => ({ outcome: 'DONE', said: null, problem: null, answer })
 
-/** @throws DomainError when it is refused */
+/**
+ * Applies a command with the merge strategy for its operation.
+ * @throws DomainError if the operation rejects it
+ */
 export function doIt(perform: Perform, ctx: Context, arriving: Arriving): Promise<Done> {
   const { operation } = arriving
   if (documents[operation.id] !== undefined) return change(perform, ctx, arriving)
@@ -29,7 +32,7 @@ async function plainly(perform: Perform, ctx: Context, { operation, caller, act 
   return done(await perform(ctx, operation, caller, { params: act.params, body: act.body }))
 }
 
-/** What a counter took may have become part of another case, or bear another number than its receipt: the clerk is told. */
+/** Opens a case taken at a counter. Reports MERGED if it joined an existing case, or got a different number from the printed receipt. */
 async function atCounter(perform: Perform, ctx: Context, arriving: Arriving): Promise<Done> {
   const plain = await plainly(perform, ctx, arriving)
   const { id, number } = plain.answer as z.output<typeof Case>
@@ -50,7 +53,7 @@ async function atCounter(perform: Perform, ctx: Context, arriving: Arriving): Pr
   return { ...plain, outcome: 'MERGED', said }
 }
 
-/** What is on record, as the author may see it; undefined when there is nothing yet. */
+/** Loads the stored gathering as the author. Returns undefined if it does not exist. */
 async function onRecord(perform: Perform, ctx: Context, { caller, act }: Arriving): Promise<Whole | undefined> {
   const { organisationId = '', gatheringId = '' } = act.params
   try {
@@ -63,7 +66,7 @@ async function onRecord(perform: Perform, ctx: Context, { caller, act }: Arrivin
 
 const isFields = (value: unknown): value is Fields => typeof value === 'object' && value !== null && !Array.isArray(value)
 
-/** Others may write between reading and writing; then it is merged again. */
+/** Merge attempts. The merge is repeated if another user writes between the read and the write. */
 const tries = 3
 
 async function change(perform: Perform, ctx: Context, arriving: Arriving, left = tries): Promise<Done> {
@@ -71,7 +74,7 @@ async function change(perform: Perform, ctx: Context, arriving: Arriving, left =
   const whole = await onRecord(perform, ctx, arriving)
   const written = operation.body?.safeParse(isFields(act.body) ? { version: 0, ...act.body } : act.body)
   const content = documents[operation.id]?.content
-  // What is malformed is left to the operation, which names the field.
+  // Pass a malformed body on to the operation, whose validation error names the field.
   if (content === undefined || written?.success !== true || !isFields(written.data)) return plainly(perform, ctx, arriving)
   const { version: _seen, ...mine } = written.data
   if (whole === undefined) return done(await perform(ctx, operation, caller, { params: act.params, body: mine }))
@@ -103,7 +106,7 @@ const leftOpen = (fields: readonly string[]): LocalizedText => ({
   en: `Both of you changed ${named(fields).en}. What is on record stays for now, yours is kept, and the recorder decides.`,
 })
 
-/** The states the author saw, from an act's base. */
+/** Returns the attendance states that the author saw, from the command's `base`. */
 const seenIn = (base: unknown): Seen[] | undefined => (Array.isArray(base) ? (base as Seen[]).filter(isFields) : undefined)
 
 async function mark(perform: Perform, ctx: Context, arriving: Arriving): Promise<Done> {
@@ -111,7 +114,7 @@ async function mark(perform: Perform, ctx: Context, arriving: Arriving): Promise
   const rows = operation.body?.safeParse(act.body)
   const whole = rows?.success === true ? await onRecord(perform, ctx, arriving) : undefined
   if (whole === undefined || rows?.success !== true) return plainly(perform, ctx, arriving)
-  // Somebody who taps round on a phone out of range has seen only their own taps, whatever another has said meanwhile.
+  // An offline user has seen only their own changes. Ignore their base for members whom another user has marked since.
   const unseen = await ctx.as(caller, (part) => wordsOfOthersSince(part, whole, act.deviceAt))
   const base = seenIn(act.base)?.filter(({ memberId }) => !unseen.has(memberId))
   const { hold, stay } = mergeMarks(base, (rows.data as { rows: Mark[] }).rows, whole.roster)
@@ -125,13 +128,13 @@ async function mark(perform: Perform, ctx: Context, arriving: Arriving): Promise
   return { outcome: 'MERGED', said, problem: null, answer }
 }
 
-/** Refusals that come only from being late: the code is no longer shown, the gathering is over. */
+/** Errors that late delivery can cause: the sign-in code has expired, or the gathering has ended. */
 const tooLate = ['CODE_EXPIRED', 'WRONG_STATE']
-/** What arrives within a minute, the life of a code, was as late when it was done: it is refused to the face of whoever is still looking. */
+/** The lifetime of a sign-in code. A command that arrives sooner was already late when written, so the user gets the error directly. */
 const lateMilliseconds = 60_000
 const isPresent = (state: string) => state === 'PRESENT_ONSITE' || state === 'PRESENT_ONLINE'
 
-/** A member's own word, sign-in or leave. One that comes too late is not lost: the recorder decides. */
+/** Applies a member's own sign-in or leave request. If it was delivered too late, it becomes a conflict for the recorder. */
 async function ownWord(perform: Perform, ctx: Context, arriving: Arriving): Promise<Done> {
   const { operation, caller, act } = arriving
   try {

@@ -1,9 +1,6 @@
 /**
- * Hand-over without a network: a package signed by the recorder's phone is carried by somebody else, delivered, delivered again, altered,
- * forged. Sealed here by JOSE alone, as other software would read the contract.
- *
- * Seen to fail: with the type of the signature not looked at, with the end of the session not looked at, with the hash not compared, with acts done in the
- * name of the carrier.
+ * Offline packages, signed by a recorder's phone and delivered by another user: valid, repeated, altered and forged. The tests build them
+ * with the JOSE library alone, as third-party software would from the contract.
  */
 import { randomBytes, randomUUID } from 'node:crypto'
 import { deflateRawSync } from 'node:zlib'
@@ -21,7 +18,7 @@ import { beginThemeDay } from '../../../test/gathering.ts'
 
 let testApp: TestApp
 let recorder: Person
-/** From another branch; may neither see nor do anything in the recorder's. */
+/** A member of another branch, with no access to the recorder's branch. */
 let carrier: Person
 let params: { organisationId: string; gatheringId: string }
 let roster: string[]
@@ -32,7 +29,7 @@ interface Phone {
   privateKey: CryptoKey
 }
 
-/** A new signing key, registered by this person's device. */
+/** Generates a signing key and registers it for the user's device. */
 async function registered(person: Person): Promise<Phone> {
   const { publicKey, privateKey } = await generateKeyPair('ES256')
   const { x = '', y = '' } = await exportJWK(publicKey)
@@ -81,7 +78,7 @@ interface Sealing {
   kid?: string
 }
 
-/** As the contract says: JSON → DEFLATE → JWS → JWE. */
+/** Encodes a package as the contract specifies: JSON → DEFLATE → JWS → JWE. */
 async function sealed(content: object, { by = phone, typ = packageType, small, kid }: Sealing = {}): Promise<string> {
   const { seal } = await recorder.call(getPackageKeys)
   const jws = await new CompactSign(small ?? deflateRawSync(JSON.stringify(content)))
@@ -101,10 +98,10 @@ const receipts = () =>
   )
 
 describe('a package', () => {
-  test('carried by somebody else is done in the name of its author, once, and its receipt is signed by the platform', async () => {
+  test('delivered by another user runs once as its author, and gets a signed receipt', async () => {
     const sent = present(roster[0])
     const acts = [sent, present(roster[1])]
-    // Sent together, in whatever order: done in the order of the device.
+    // Commands run in `seq` order, regardless of their order in the package.
     const content = contentOf(acts.toReversed())
     const text = await sealed(content)
     const delivered = await carrier.call(putPackage, brought(content.packageId, text))
@@ -124,12 +121,12 @@ describe('a package', () => {
     )
     expect(event).toEqual({ accountId: carrier.accountId })
 
-    // The owner is back in range and the phone sends the same by itself.
+    // The author's phone is online again and sends the same command directly.
     const { id: actId, ...body } = sent
     expect(await recorder.call(putAct, { params: { actId }, body: body as never })).toMatchObject({ outcome: 'DONE', repeated: true })
   })
 
-  test('delivered again, by another, sealed afresh or many at once, does nothing more', async () => {
+  test('runs only once when delivered concurrently, by another user, or re-encrypted', async () => {
     const content = contentOf([present(roster[0])])
     const text = await sealed(content)
     const all = await Promise.all(Array.from({ length: 5 }, () => carrier.call(putPackage, brought(content.packageId, text))))
@@ -139,13 +136,13 @@ describe('a package', () => {
     const again = await other.call(putPackage, brought(content.packageId, await sealed(content)))
     expect(again).toMatchObject({ repeated: true, acts: 1, receivedAt: all[0]?.receivedAt })
     expect(await receipts()).toBe(1)
-    // What was delivered stays delivered, even when the phone has been signed out since.
+    // A delivered package still returns its receipt after the phone's session is revoked.
     const current = (await recorder.call(listSessions)).items.find((session) => session.current)
     await recorder.call(revokeSession, { params: { sessionId: current?.id ?? '' } })
     expect(await carrier.call(putPackage, brought(content.packageId, text))).toMatchObject({ repeated: true })
   })
 
-  test('with one act that is refused and one that stood for something else brings the others', async () => {
+  test('runs its other commands when one is rejected and one reuses an id', async () => {
     const taken = present(roster[0])
     const { id: actId, ...body } = taken
     await recorder.call(putAct, { params: { actId }, body: body as never })
@@ -166,14 +163,14 @@ describe('a package', () => {
   })
 })
 
-describe('each thing that can be wrong has its own sentence, and nothing is done:', () => {
+describe('a bad package returns a specific error and runs nothing:', () => {
   const refused = async (packageId: string, text: string) => {
     const { code, title } = await carrier.refusal(putPackage, brought(packageId, text))
     expect(await receipts()).toBe(0)
     return `${code}: ${title}`
   }
 
-  test('an altered bit, wherever it is', async () => {
+  test('a flipped bit at any position', async () => {
     const content = contentOf([present(roster[0])])
     const text = await sealed(content)
     const parts = text.split('.').map((part) => Buffer.from(part, 'base64url'))
@@ -183,14 +180,14 @@ describe('each thing that can be wrong has its own sentence, and nothing is done
         const part = altered[which] ?? Buffer.alloc(1)
         part[where % part.length] = (part[where % part.length] ?? 0) ^ (1 << bit)
         const said = await refused(content.packageId, altered.map((each) => each.toString('base64url')).join('.'))
-        // A bit of the outside may make it another's, or no package at all; inside it is always damage.
+        // A changed header can look like another platform's package, or like no package. Any other change is PACKAGE_DAMAGED.
         expect(said).toMatch(which === 0 ? /^(PACKAGE_DAMAGED|PACKAGE_FOR_ANOTHER|INVALID)/ : /^PACKAGE_DAMAGED: 包裹在路上被改动/)
       }),
       { numRuns: 60 },
     )
   })
 
-  test('a key of another platform, a phone nobody registered, a signature by another phone', async () => {
+  test("another platform's key, an unregistered phone, or another phone's signature", async () => {
     const content = contentOf([present(roster[0])])
     const { packageId } = content
     expect(await refused(packageId, await sealed(content, { kid: 'another' }))).toMatch(/^PACKAGE_FOR_ANOTHER: 这个包裹是封给另一个平台的/)
@@ -198,12 +195,12 @@ describe('each thing that can be wrong has its own sentence, and nothing is done
     const unknown = /^PACKAGE_KEY_UNKNOWN: 包裹上的签名不是登记过的手机签的/
     expect(await refused(packageId, await sealed(content, { by: { keyId: 'nobody', privateKey } }))).toMatch(unknown)
     expect(await refused(packageId, await sealed(content, { by: { keyId: phone.keyId, privateKey } }))).toMatch(unknown)
-    // A registered phone speaks for its own owner only, and only in packages.
+    // A device key is valid only for its owner, and only for the package type.
     expect(await refused(packageId, await sealed(content, { by: await registered(carrier) }))).toMatch(unknown)
     expect(await refused(packageId, await sealed(content, { typ: receiptType }))).toMatch(unknown)
   })
 
-  test('a session that was revoked while the phone was away; after signing in again the phone sends it itself', async () => {
+  test('a session that was revoked before delivery', async () => {
     const act = present(roster[0])
     const content = contentOf([act])
     const text = await sealed(content)
@@ -212,7 +209,7 @@ describe('each thing that can be wrong has its own sentence, and nothing is done
     expect(await refused(content.packageId, text)).toMatch(/^PACKAGE_SESSION_ENDED: 打包的手机已退出登录/)
   })
 
-  test('another package under the same number, or under another', async () => {
+  test('a reused package id, or an id that differs from the URL', async () => {
     const content = contentOf([present(roster[0])])
     const text = await sealed(content)
     const other = await carrier.refusal(putPackage, brought(randomUUID(), text))
@@ -223,7 +220,7 @@ describe('each thing that can be wrong has its own sentence, and nothing is done
     expect(await stateOf(roster[1])).toBe('EXPECTED')
   })
 
-  test('content nobody can read, or that would fill the memory', async () => {
+  test('unreadable content, or a decompression bomb', async () => {
     const { packageId, ...rest } = contentOf([present(roster[0])])
     const unreadable = /^PACKAGE_CONTENT: 包裹能打开/
     const bomb = deflateRawSync(Buffer.alloc(64 * 1024 * 1024))
@@ -238,14 +235,14 @@ describe('each thing that can be wrong has its own sentence, and nothing is done
       expect(await refused(packageId, await sealed(content))).toMatch(unreadable)
   })
 
-  test('what is no package at all', async () => {
+  test('text that is not a package', async () => {
     for (const text of ['', 'hello', 'https://example.org', 'a.b.c', '你.好.吗.这.里', 'a.b.c.d.e', 'x'.repeat(700_001)])
       expect(await refused(randomUUID(), text)).toMatch(/^INVALID/)
   })
 })
 
-describe('the key of a device', () => {
-  test('is registered once however often it is sent, and belongs to its session', async () => {
+describe('a device key', () => {
+  test('can be registered repeatedly by its session, but not by another', async () => {
     const { publicKey } = await generateKeyPair('ES256')
     const { x = '', y = '' } = await exportJWK(publicKey)
     const asked = { body: { kty: 'EC' as const, crv: 'P-256' as const, x, y } }
@@ -254,7 +251,7 @@ describe('the key of a device', () => {
     expect(await carrier.refusal(putDeviceKey, asked)).toMatchObject({ code: 'ID_TAKEN' })
   })
 
-  test('must be a point of the curve', async () => {
+  test('must be a point on the curve', async () => {
     const x = randomBytes(32).toString('base64url')
     const asked = { body: { kty: 'EC' as const, crv: 'P-256' as const, x, y: x } }
     expect(await recorder.refusal(putDeviceKey, asked)).toMatchObject({ code: 'INVALID', fields: [{ path: 'body.x' }] })

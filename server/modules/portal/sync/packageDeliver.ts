@@ -1,6 +1,6 @@
 /**
- * Delivers a package: what it holds is done in the name of its author, by whomever it was carried, and the platform signs a receipt to be
- * carried back. Everything in one transaction; delivered again it is found, and nothing is done.
+ * Delivers an offline package in one transaction. Its commands run as their author, regardless of the carrier, and the platform signs a
+ * receipt for the carrier to take back. A repeated delivery only returns the receipt.
  */
 import { createHash } from 'node:crypto'
 import { CompactSign } from 'jose'
@@ -24,7 +24,7 @@ import { type Opened, openFile, openPackage } from './packageOpen.ts'
 
 type Receipt = z.output<typeof ReceiptContent>
 
-/** @throws DomainError those of `openPackage`, PACKAGE_SESSION_ENDED, ID_TAKEN, INVALID when the address names another package */
+/** @throws DomainError as `openPackage`; PACKAGE_SESSION_ENDED; ID_TAKEN; INVALID if the URL has a different package id */
 export async function deliver(
   ctx: Context,
   services: Services,
@@ -52,7 +52,10 @@ export async function deliver(
   }
 }
 
-/** Keeps a file as its author's; delivered again, or sent by the author too, it is one. @throws DomainError those of `deliver` and of `Files` */
+/**
+ * Stores a relayed file under its author's account. Idempotent, also if the author uploads it directly.
+ * @throws DomainError as `deliver` and `Files`
+ */
 export async function deliverFile(
   within: RunInTransaction,
   { secrets, files }: Services,
@@ -75,7 +78,10 @@ export async function deliverFile(
 
 const anotherId = '网址里的编号和包裹上的不一致，请重新读取包裹 / the address names another package; read it again'
 
-/** The receipt of a package that was delivered before. @throws DomainError ID_TAKEN when that one held something else */
+/**
+ * Finds the receipt of an earlier delivery.
+ * @throws DomainError ID_TAKEN if that package had different content
+ */
 async function stored(ctx: Context, { content: { packageId, accountId }, hash }: Opened): Promise<Receipt | undefined> {
   const before = await ctx.find(sql<Receipt & { hash: Buffer }>`
     select id as "packageId", received_at, act_ids, content_hash as hash
@@ -90,12 +96,12 @@ async function take(ctx: Context, services: Services, { content, hash, device }:
   const { name, subjectId, personId, sessionId } = device
   const author: Account = { id: accountId, name, subjectId, personId, sessionId, provenAt: null, posts }
   const actIds: string[] = []
-  // One after the other, in the order in which they were done.
+  // Run the commands in the order in which they were written.
   for (const { id, ...act } of [...acts].sort((a, b) => a.seq - b.seq)) {
     if (await isTaken(executeAct(services, ctx, author, id, act, ctx.caller.language))) actIds.push(id)
   }
   const receivedAt = ctx.now.toISOString()
-  // Two carriers at once: the second collides here, is done again and finds what the first brought.
+  // With two concurrent deliveries, the second conflicts here, is retried, and finds the first one's receipt.
   const carried = { contentHash: hash, sessionId, carriedBy: ctx.account.id, madeAt: content.madeAt, receivedAt, actIds }
   await ctx.query(insert('sync.package', { accountId, id: packageId, ...carried }))
   const node = posts[0]?.node ?? ctx.caller.post?.node
@@ -107,7 +113,10 @@ async function take(ctx: Context, services: Services, { content, hash, device }:
   return { packageId, receivedAt, actIds }
 }
 
-/** An act whose id stands for something else has no receipt: its device is told when it sends the act itself. The others go on. */
+/**
+ * Returns false if the command's id is taken, so that the other commands still run. The device gets the error when it sends that command
+ * directly.
+ */
 async function isTaken(done: Promise<unknown>): Promise<boolean> {
   try {
     await done
@@ -120,13 +129,16 @@ async function isTaken(done: Promise<unknown>): Promise<boolean> {
 
 function sign(secrets: Secrets, receipt: Receipt): Promise<string> {
   const [pair] = secrets.receipts
-  if (pair === undefined) throw new Error('no pair for receipts')
+  if (pair === undefined) throw new Error('no key pair for signing receipts')
   return new CompactSign(Buffer.from(JSON.stringify(receipt)))
     .setProtectedHeader({ alg: 'ES256', kid: pair.publicKey.kid, typ: receiptType })
     .sign(pair.privateKey)
 }
 
-/** A thief can sign any date, so the device's is not asked. Since when it was kept only its author may say, signed in anew. */
+/**
+ * Rejects a package from an ended session. The device's own date is ignored, because a thief could sign any date. An earlier `keptAt`
+ * counts only when the author submits it from a new session.
+ */
 function refuseEnded(ctx: Context, { accountId, endsAt }: Device, keptAt: string | undefined): void {
   const signedBy = keptAt !== undefined && accountId === ctx.account.id ? new Date(keptAt) : ctx.now
   if (Math.min(signedBy.getTime(), ctx.now.getTime()) < Date.parse(endsAt)) return

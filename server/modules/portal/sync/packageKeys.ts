@@ -1,22 +1,28 @@
-/** Keys of the hand-over: the platform's own, and those of devices, each counting as long as the session it was registered in. */
+/**
+ * Keys for offline packages: the platform's public keys, and device keys. A device key is valid as long as the session that registered it.
+ */
 import { createPublicKey } from 'node:crypto'
 import { calculateJwkThumbprint, type JWK } from 'jose'
 import type * as contract from '#contract/portal/packages'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
 import { rateLimit, type Context, DomainError, requireRecentAuth, type Secrets, sql, trustedKeys, trustKey } from '#platform'
 
-/** What these keys are trusted for, as the ledger names it. */
+/** The purpose of device keys in the trust ledger. */
 const purpose = 'sync.device'
 
 export function platformKeys({ packages, receipts }: Secrets): ReturnsOf<typeof contract.getPackageKeys> {
   const [seal] = packages
-  if (seal === undefined) throw new Error('no pair for packages')
+  if (seal === undefined) throw new Error('no key pair for decrypting packages')
   return { seal: seal.publicKey, receipts: receipts.map((pair) => pair.publicKey) }
 }
 
 const malformed = '这把公钥不在 P-256 曲线上，请重新生成后再登记 / not a point of P-256; make a new key and register that'
 
-/** @throws DomainError INVALID when the coordinates are no point of the curve, ID_TAKEN when another session holds this key, PROOF_NEEDED for a second one */
+/**
+ * Registers a signing key for the caller's session.
+ * @throws DomainError INVALID if it is not on the curve, ID_TAKEN if another session has it, PROOF_NEEDED for a new key without recent
+ * authentication
+ */
 export async function putDeviceKey(
   ctx: Context,
   secrets: Secrets,
@@ -30,7 +36,7 @@ export async function putDeviceKey(
   }
   await rateLimit(ctx, 'device-key', secrets.passing('device-key', accountId), 30, 86_400)
   const keyId = await calculateJwkThumbprint(key)
-  // The key comes with the sign-in. Later it would speak for its owner from anywhere, so it asks who is there.
+  // A key can act for its owner from anywhere, so a new one requires recent authentication. Devices normally register it at sign-in.
   const known = await trustedKeys(ctx, purpose, sql`k.holder_id = ${sessionId} and k.kid = ${keyId}`)
   if (known.length === 0) requireRecentAuth(ctx.account)
   const { expiresAt } = await ctx.get(sql<{ expiresAt: string }>`
@@ -58,7 +64,7 @@ export interface Device {
   subjectId: string | null
   personId: string | null
   sessionId: string
-  /** When the session is signed out, revoked or runs out, or the account is closed: what the device signs from then on does not count. */
+  /** When the key stops being valid: at sign-out, revocation, session expiry or account closure. */
   endsAt: string
 }
 

@@ -1,6 +1,6 @@
 /**
- * Opens a package carried by hand: decrypts what was sealed to the platform, finds the device that signed it, checks the signature.
- * Who carries it may be a stranger and the bytes may be anybody's: each thing that can be wrong has its own sentence, none says more.
+ * Decrypts an offline package, finds the device that signed it and verifies the signature. The input is untrusted: each kind of failure has
+ * its own error, which reveals nothing further.
  */
 import { createHash } from 'node:crypto'
 import { promisify } from 'node:util'
@@ -11,12 +11,12 @@ import { PackageContent, packageType, PackedFile, packedFileType } from '#contra
 import { type Context, DomainError, findHeader, readJson, type Secrets, type RunInTransaction } from '#platform'
 import { type Device, findDevice } from './packageKeys.ts'
 
-/** Bytes of content at most, unpacked: a small package must not become a large one. */
+/** Limit on the decompressed size, against decompression bombs. */
 const mostBytes = 2 * 1024 * 1024
 
 export interface Opened {
   content: z.output<typeof PackageContent>
-  /** SHA-256 of what was signed: sealed again it is the same content, whatever it looks like outside. */
+  /** SHA-256 of the signed payload. It stays the same when the package is re-encrypted. */
   hash: Buffer
   device: Device
 }
@@ -31,7 +31,10 @@ export async function openPackage(ctx: Context, secrets: Secrets, sealed: string
   return { content, hash: createHash('sha256').update(small).digest(), device }
 }
 
-/** A file is large, so it is opened outside any transaction. @throws DomainError those of `openPackage` */
+/**
+ * Decrypts and verifies a file. Files are large, so this happens outside a transaction.
+ * @throws DomainError as `openPackage`
+ */
 export async function openFile(within: RunInTransaction, secrets: Secrets, sealed: string) {
   const signed = await decrypt(secrets, sealed, packedFileType)
   const device = await within((ctx) => signerOf(ctx, signed, packedFileType))
@@ -81,7 +84,7 @@ async function read(small: Buffer): Promise<Opened['content']> {
     const parsed = PackageContent.safeParse(readJson(json))
     if (parsed.success) return parsed.data
   } catch {
-    // Said below: whatever is wrong inside, the one who carries it can do the same about it.
+    // Fall through: the carrier gets the same error for any invalid content.
   }
   throw contentUnknown()
 }

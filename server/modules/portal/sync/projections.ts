@@ -1,4 +1,4 @@
-/** Open decisions follow their organisation when it moves. */
+/** Updates conflict rows when their organisation moves. */
 import { followingMoves } from '#modules/directory/organisations'
 
 export const followOrganisations = followingMoves('sync', ['sync.conflict'])

@@ -1,4 +1,4 @@
-/** Receipts: what became of an act, written in the transaction that does it and read when the act arrives again. */
+/** A receipt stores a command's outcome. It is written in the command's transaction, and returned if the command arrives again. */
 import type { z } from 'zod'
 import type { Receipt } from '#contract/portal/sync'
 import { type Account, type Context, DomainError, hashOf, insert, sql } from '#platform'
@@ -6,18 +6,18 @@ import type { ActInput, Done } from './incomingCommand.ts'
 
 type ReceiptOf = z.output<typeof Receipt>
 
-/** A receipt; `answer` is what the operation answered, null when it had been done before. */
+/** A receipt with the operation's response in `answer`, which is null for a repeated command. */
 export interface Executed extends ReceiptOf {
   repeated: boolean
   answer: unknown
 }
 
-/** An act as it arrived, with its author. */
+/** A received command with its author. */
 export interface Arrived {
   account: Account
   actId: string
   act: ActInput
-  /** Of its content: another act under the same id has another. */
+  /** The content hash, which detects a different command under the same id. */
   hash: Buffer
 }
 
@@ -26,11 +26,11 @@ export const arrivedOf = (account: Account, actId: string, act: ActInput): Arriv
 const hashOfAct = ({ operation, params, body, base, postId, deviceAt }: ActInput): Buffer =>
   hashOf([operation, params, body ?? null, base ?? null, postId, deviceAt])
 
-/** What an act is known by. */
+/** A command's unique key. */
 const key = (accountId: string, actId: string): string => `${accountId} ${actId}`
 export const keyOf = ({ account, actId }: Arrived): string => key(account.id, actId)
 
-/** The receipts there are already; of an act that was another one under the same id, that its id is taken. */
+/** Finds existing receipts. A command whose id was used with different content maps to an ID_TAKEN error. */
 export async function receiptsOf(ctx: Context, acts: readonly Arrived[]): Promise<Map<Arrived, Executed | DomainError>> {
   const rows = await ctx.query(sql<ReceiptOf & { accountId: string; hash: Buffer }>`
     select account_id, id as "actId", a.operation, a.outcome, a.device_at, a.received_at, a.said, a.problem, a.content_hash as hash
@@ -47,7 +47,7 @@ export async function receiptsOf(ctx: Context, acts: readonly Arrived[]): Promis
   )
 }
 
-/** Writes down what became of acts. Two at once: the second collides here, is done again and finds the receipt of the first. */
+/** Saves receipts. With two concurrent copies of a command, the second conflicts here, is retried, and finds the first one's receipt. */
 export async function keepReceipts(ctx: Context, acts: readonly (readonly [Arrived, Done])[]): Promise<Executed[]> {
   if (acts.length === 0) return []
   const receivedAt = ctx.now.toISOString()

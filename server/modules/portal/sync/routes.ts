@@ -7,13 +7,13 @@ import { platformKeys, putDeviceKey } from './packageKeys.ts'
 import { pageOf } from './snapshot.ts'
 import { executeTogether } from './batch.ts'
 
-/** A package holds up to two hundred acts: a few at a time, so that everything else stays fast. */
+/** A package has up to 200 commands, so only a few run at once to keep other requests fast. */
 const packageLimit = { atOnce: 3, mostWaiting: 200 }
 
-/** A sealed file is in memory several times while it is opened. */
+/** Decrypting a file keeps several copies of it in memory. */
 const fileLimit = { atOnce: 1, mostWaiting: 24 }
 
-/** Acts done in one transaction at most. */
+/** Maximum number of commands per transaction. */
 const mostActs = 50
 
 export function routes(services: Services): RouteHandler[] {

@@ -1,6 +1,6 @@
 /**
- * The shelf: what a phone keeps of what its owner may see in one post, sent as changes since a cursor. The cursor is made of what was
- * sent, so the server keeps nothing about a phone; cutting the answer at any byte leaves the phone with the cursor before it.
+ * The offline snapshot ("shelf" in the API): the responses that a phone caches for one post, sent as changes since a cursor. The cursor
+ * describes what was sent, so the server stores no state per phone. After an interrupted download the phone repeats its previous cursor.
  */
 import { createHash } from 'node:crypto'
 import { z } from 'zod'
@@ -36,27 +36,27 @@ type Entry = z.output<typeof ShelfEntry>
 type Page = ReturnsOf<typeof getShelf>
 type Duties = ReturnsOf<typeof listDuties>
 
-/** Gatherings so far from today, back and ahead, are kept. */
+/** The snapshot has the gatherings within this many months before and after today. */
 const monthsKept = 13
-/** Duties that are done leave the phone so many days after their period; their number stays in the summary. */
+/** Completed duties leave the snapshot this many days after their period. The summary still counts them. */
 const doneDaysKept = 60
 const dutyDaysAhead = 400
-/** Gatherings in one page: small enough to arrive on a weak network. */
+/** Gatherings per page, few enough for a weak connection. */
 const mostInPage = 25
 const mostListed = 600
 
 const Cursor = z.strictObject({
-  /** Raised whenever what a page shows is in no older answer; then everything is sent once more. */
+  /** The format version. Increase it when the pages need data that older responses lack; phones then download everything again. */
   shape: z.literal(2),
-  /** Role and place it was made for; another one begins anew. */
+  /** The post, role and node. A cursor for a different post is ignored. */
   post: z.string(),
-  /** Stamps of the small entries by short key. */
+  /** The hash (or, for daily entries, the date) of each entry other than gatherings, by short key. */
   small: z.record(z.string(), z.string()),
-  /** Fingerprint of the keys held. */
+  /** A hash of all keys in the snapshot. */
   held: z.string(),
   /** Changes up to this revision were sent. */
   revision: z.int(),
-  /** While pages follow: the revision they lead to, and the last gathering sent. */
+  /** While paging: the target revision (`to`) and the last gathering sent (`after`). */
   to: z.int().nullable(),
   after: z.string().nullable(),
 })
@@ -64,7 +64,7 @@ type Cursor = z.output<typeof Cursor>
 
 const encode = (cursor: Cursor) => Buffer.from(JSON.stringify(cursor)).toString('base64url')
 
-/** A cursor that cannot be read is none: then everything is sent. */
+/** Returns undefined for an invalid cursor, which causes a full download. */
 function decode(since: string | undefined): Cursor | undefined {
   if (since === undefined) return undefined
   try {
@@ -80,15 +80,15 @@ interface Question {
   operation: Operation
   params?: Record<string, string>
   query?: Record<string, unknown>
-  /** Asked at most once a day: it changes seldom, or looking at it is written down. */
+  /** Fetch at most once a day, because the data rarely changes or reading it is audited. */
   daily?: true
-  /** The days asked for move on; it is kept as the answer for any. */
+  /** The query's date range moves with time, so the entry is stored without its query. */
   moving?: true
-  /** What of the answer is kept. */
+  /** Reduces the response to the part that is cached. */
   keep?: (answer: unknown) => unknown
 }
 
-/** Duties that are owed, and those done not long ago. */
+/** Keeps open duties and recently completed ones. */
 const recent = (today: string) => (answer: unknown) => {
   const { items } = answer as Duties
   const since = addDays(today, -doneDaysKept)
@@ -100,10 +100,10 @@ const recent = (today: string) => (answer: unknown) => {
   }
 }
 
-/** As the phone asks (web/mobile/core/cases/news). */
+/** Must match the mobile app's query (web/mobile/core/cases/news). */
 const newsHere = (post: Post | null) => ({ limit: 20, ...(post === null ? {} : { county: post.node.county }) })
 
-/** What is asked for somebody in this post, beside the gatherings. */
+/** Lists the queries to cache for this post, other than gatherings. */
 function questions(post: Post | null, today: string, away: boolean, openCases: readonly string[], shown: readonly string[]): Question[] {
   const [month, next] = [today.slice(0, 7), addMonths(`${today.slice(0, 7)}-01`, 1).slice(0, 7)]
   const own: Question[] = [
@@ -115,10 +115,10 @@ function questions(post: Post | null, today: string, away: boolean, openCases: r
     { operation: listMyTasks },
     { operation: listMyCases },
     ...openCases.map((caseId) => ({ operation: getMyCase, params: { caseId } })),
-    // What can be read, also where there is no signal; what is taken back leaves the phone.
+    // Published articles, for offline reading. Recalled ones are removed from the phone.
     { operation: listShown, query: newsHere(post) },
     ...shown.map((caseId) => ({ operation: getShown, params: { caseId }, daily: true as const })),
-    // What can be applied for, with its questions: people think of it where there is no signal.
+    // Procedures and their forms, so that users can apply offline.
     { operation: listProcedures, daily: true },
     ...procedures.map(({ code }) => ({ operation: getProcedure, params: { code }, daily: true as const })),
     { operation: listItems, query: { view: 'common' }, daily: true },
@@ -136,7 +136,7 @@ function questions(post: Post | null, today: string, away: boolean, openCases: r
   const year = Number(today.slice(0, 4))
   return [
     ...own,
-    // For whoever works on the road.
+    // For field workers.
     ...(holds(post.role, 'handle:case') ? [{ operation: listReports, params }] : []),
     ...(holds(post.role, 'take:case', true) ? [{ operation: listOpenable, params, daily: true } as const] : []),
     { operation: listProvisions, query: { at: post.node.county }, daily: true },
@@ -147,7 +147,7 @@ function questions(post: Post | null, today: string, away: boolean, openCases: r
           { operation: listChildOrganisations, params, daily: true } as const,
         ]
       : []),
-    // The plan of the year and the theme-day kits from above, before their day comes.
+    // The year plan, with superiors' theme-day kits in advance.
     ...(holds(post.role, 'read:plan')
       ? [{ operation: getPlanBasis, params, query: { from: `${year}-01`, until: `${year + 1}-12` }, moving: true } as const]
       : []),
@@ -166,7 +166,7 @@ function questions(post: Post | null, today: string, away: boolean, openCases: r
   ]
 }
 
-/** The answer, or undefined where the post does not reach. */
+/** Runs a query. Returns undefined if the record is missing or the post has no access. */
 type Ask = (question: Question) => Promise<unknown>
 
 const asking =
@@ -181,7 +181,7 @@ const asking =
     }
   }
 
-/** Gatherings of the post itself, newest first, and the organisation they belong to: what lies below belongs on a desk. */
+/** Lists the gatherings of the post's own organisation, newest first. Those of subordinates are left to the console. */
 async function gatheringsOf(ctx: Context, post: Post | null, from: string, until: string) {
   if (post === null || !holds(post.role, 'read:gathering')) return { branch: undefined, places: [] }
   const branch = await reachOf(ctx, post.node)
@@ -196,7 +196,7 @@ const entryOf = ({ operation, params = {}, query = {} }: Question, answer: unkno
   answer,
 })
 
-/** A page of changes since a cursor. */
+/** Returns one page of changes since a cursor. */
 export async function pageOf(ctx: Context, perform: Services['perform'], since: string | undefined): Promise<Page> {
   const { post } = ctx.caller
   const ask = asking(ctx, perform)
@@ -232,14 +232,14 @@ export async function pageOf(ctx: Context, perform: Services['perform'], since: 
   const held = stampOf(keys.toSorted())
   const to = before?.to ?? now
   const within = left > 0
-  // What changed while pages were on their way, perhaps for days, follows at once: the last page leads to now.
+  // Paging can take days. If anything changed meanwhile, ask the phone to continue until it is up to date.
   const more = within || to < now
   const cursor: Cursor = {
     shape: 2,
     post: postName,
     small,
     held,
-    // The first pages of all begin before everything.
+    // -1 means that the first full download is still in progress.
     revision: within ? (before?.revision ?? -1) : to,
     to: within ? to : null,
     after: within ? (sent.at(-1)?.gatheringId ?? null) : null,
@@ -247,13 +247,13 @@ export async function pageOf(ctx: Context, perform: Services['perform'], since: 
   return { postId: post?.id ?? null, entries, held: held === before?.held ? null : keys, cursor: encode(cursor), more, from, until }
 }
 
-/** Those after the last one sent, as many as a page holds; and how many are left. */
+/** Returns the page that follows the gathering `after`, and how many gatherings remain. */
 function cut<Place extends { gatheringId: string }>(places: readonly Place[], after: string | null): [sent: Place[], left: number] {
   const rest = places.slice(after === null ? 0 : places.findIndex(({ gatheringId }) => gatheringId === after) + 1)
   return [rest.slice(0, mostInPage), Math.max(0, rest.length - mostInPage)]
 }
 
-/** Those whose answer changed, and the stamps of all. */
+/** Runs the queries, and returns the changed entries and the stamps of all entries. */
 async function smallEntries(
   ask: Ask,
   asked: readonly Question[],
@@ -282,7 +282,7 @@ async function smallEntries(
   return [entries, stamps]
 }
 
-/** The rules these duties were judged by, for whoever asks why. */
+/** Builds queries for the rules behind these duties, so that users can read them offline. */
 const rulesOf = ({ items }: Duties): Question[] =>
   [...new Map(items.map((duty) => [`${duty.ruleId} ${duty.ruleVersion}`, duty])).values()].map(({ ruleId, ruleVersion: version }) => ({
     operation: getRule,

@@ -1,4 +1,4 @@
-/** Acts that were done without a network arrive: once each, whatever the way, merged with what others wrote meanwhile. */
+/** Offline commands run exactly once and merge with concurrent changes, and the offline snapshot sends only what changed. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import * as meetings from '#contract/party-life/meetings'
@@ -42,7 +42,7 @@ beforeEach(async () => {
 })
 
 let seq = 0
-/** An act as a phone writes it down. */
+/** Builds a command as a phone queues it. */
 const act = (person: Person, operation: Operation, asked: Partial<BodyIn<typeof putAct>>, more: Partial<BodyIn<typeof putAct>> = {}) => {
   seq += 1
   const written: BodyIn<typeof putAct> = {
@@ -61,8 +61,8 @@ const stateOf = async (memberId: string) =>
 const count = (type: string) =>
   testApp.inside(async (ctx) => (await ctx.get(sql<{ n: number }>`select count(*)::int as n from platform.event where type = ${type}`)).n)
 
-describe('an act', () => {
-  test('that arrives again gives the same receipt and does nothing', async () => {
+describe('an offline command', () => {
+  test('returns the same receipt and changes nothing when repeated', async () => {
     const sent = act(recorder, attendance.putAttendance, { body: mark(roster[1] ?? '', 'PRESENT_ONSITE') })
     const first = await recorder.call(putAct, sent)
     expect(first).toMatchObject({ outcome: 'DONE', repeated: false, answer: { present: 1 } })
@@ -72,7 +72,7 @@ describe('an act', () => {
     expect(await count('meetings.gathering.rollCalled')).toBe(called)
   })
 
-  test('that arrives many times at once is done once', async () => {
+  test('runs once when sent many times concurrently', async () => {
     const called = await count('meetings.gathering.rollCalled')
     const sent = act(recorder, attendance.putAttendance, { body: mark(roster[1] ?? '', 'PRESENT_ONSITE') })
     const receipts = await Promise.all(Array.from({ length: 6 }, () => recorder.call(putAct, sent)))
@@ -81,7 +81,7 @@ describe('an act', () => {
     expect(await count('meetings.gathering.rollCalled')).toBe(called + 1)
   })
 
-  test('whose transaction dies before it is committed is done when it comes again', async () => {
+  test('runs on retry if its first transaction failed before commit', async () => {
     const sent = act(recorder, attendance.putAttendance, { body: mark(roster[1] ?? '', 'PRESENT_ONSITE') })
     await expect(
       transact(testApp.app.jobsPool, async (ctx) => {
@@ -94,21 +94,21 @@ describe('an act', () => {
     expect(await stateOf(roster[1] ?? '')).toBe('PRESENT_ONSITE')
   })
 
-  test('whose id was used for something else is refused without a receipt', async () => {
+  test('fails with ID_TAKEN if its id was used for different content', async () => {
     const sent = act(recorder, attendance.putAttendance, { body: mark(roster[1] ?? '', 'ABSENT') })
     await recorder.call(putAct, sent)
     const other = { ...sent, body: { ...sent.body, body: mark(roster[2] ?? '', 'ABSENT') } }
     expect(await recorder.refusal(putAct, other)).toMatchObject({ code: 'ID_TAKEN' })
   })
 
-  test('that is refused leaves nothing but a receipt that says why, and stays refused', async () => {
+  test('gets a REFUSED receipt with the reason when rejected, also on retry', async () => {
     const sent = act(recorder, attendance.putAttendance, { body: mark(randomUUID(), 'ABSENT') })
     const receipt = await recorder.call(putAct, sent)
     expect(receipt).toMatchObject({ outcome: 'REFUSED', problem: { code: 'NOT_ON_ROSTER', fields: [{ path: 'body.rows.0.memberId' }] } })
     expect(await recorder.call(putAct, sent)).toMatchObject({ outcome: 'REFUSED', repeated: true, problem: receipt.problem })
   })
 
-  test('is done with the rights of its author in the post of then, no more', async () => {
+  test("runs with the permissions of its author's post, and only for offline operations", async () => {
     const foreign = await testApp.signIn('RECORDER', '丙村党支部')
     const body = { body: mark(roster[1] ?? '', 'ABSENT') }
     expect(await foreign.call(putAct, act(foreign, attendance.putAttendance, body))).toMatchObject({ problem: { code: 'NOT_FOUND' } })
@@ -120,7 +120,7 @@ describe('an act', () => {
   })
 })
 
-describe('a clock that is days off', () => {
+describe('a device clock that is wrong', () => {
   const twoDays = 2 * 86_400_000
   const wrong = () => new Date(Date.now() + twoDays).toISOString()
 
@@ -136,7 +136,7 @@ describe('a clock that is days off', () => {
     expect(Math.abs(Date.parse(row?.deviceAt ?? '') - Date.now())).toBeLessThan(3_600_000)
   })
 
-  test('never lets anything happen later than it arrived', async () => {
+  test('cannot date a command later than its arrival', async () => {
     const planned = { organisationId: params.organisationId, gatheringId: randomUUID() }
     const body = {
       title: '党课',
@@ -149,8 +149,8 @@ describe('a clock that is days off', () => {
     expect(await recorder.call(putAct, sent)).toMatchObject({ outcome: 'DONE', answer: { state: 'IN_PROGRESS' } })
   })
 
-  // Was: the recorder had to choose between 20:05 and 20:05.
-  test('leaves nothing to decide where the start was corrected by seconds', async () => {
+  // Otherwise the recorder would have to choose between 20:05 and 20:05.
+  test('causes no conflict when start times differ by seconds', async () => {
     const whole = await recorder.call(meetings.getGathering, { params })
     const after = (seconds: number) => new Date(Date.parse(whole.actualStart ?? '') + seconds * 1000).toISOString()
     const seen = documents[recording.putRecord.id]?.content(whole)
@@ -160,7 +160,7 @@ describe('a clock that is days off', () => {
   })
 })
 
-describe('a plan that two changed', () => {
+describe('two edits of a plan', () => {
   const plan = async () => {
     const where = { organisationId: params.organisationId, gatheringId: randomUUID() }
     const whole = await recorder.call(meetings.putGathering, {
@@ -178,7 +178,7 @@ describe('a plan that two changed', () => {
     return { where, base }
   }
 
-  test('in different places keeps both and says so', async () => {
+  test('are merged when they change different fields', async () => {
     const { where, base } = await plan()
     const sent = act(recorder, meetings.putGathering, { params: where, body: { ...base, title: '护边主题党日' }, base })
     const receipt = await recorder.call(putAct, sent)
@@ -186,7 +186,7 @@ describe('a plan that two changed', () => {
     expect(receipt.said?.zh).toContain('地点')
   })
 
-  test('in the same place keeps what is on record, and the recorder decides', async () => {
+  test('keep the stored value and create a conflict when they change the same field', async () => {
     const { where, base } = await plan()
     const sent = act(recorder, meetings.putGathering, { params: where, body: { ...base, title: '护边', place: '学习室' }, base })
     expect(await recorder.call(putAct, sent)).toMatchObject({ outcome: 'CONFLICT', answer: { title: '护边', place: '界河边' } })
@@ -202,8 +202,8 @@ describe('a plan that two changed', () => {
   })
 })
 
-describe('acts that arrive together', () => {
-  test('each get their own answer: done once, the receipt of before, a refusal, an id that is taken', async () => {
+describe('commands in one batch', () => {
+  test('each get their own result: done, repeated, rejected or ID_TAKEN', async () => {
     const { token } = await recorder.call(attendance.getSignInCode, { params })
     const signIn = (person: Person, memberId: string, code = token) =>
       act(person, attendance.signInToGathering, {
@@ -237,8 +237,8 @@ describe('acts that arrive together', () => {
   })
 })
 
-describe('who was there', () => {
-  test('whoever signed in was there, though a recorder who could not see it marked them absent', async () => {
+describe('merging attendance', () => {
+  test("a member's sign-in wins over an offline absence mark, unless the recorder had seen it", async () => {
     const [self = ''] = members
     const { token } = await recorder.call(attendance.getSignInCode, { params })
     await member.call(attendance.signInToGathering, {
@@ -254,7 +254,7 @@ describe('who was there', () => {
     expect(await stateOf(self)).toBe('ABSENT')
   })
 
-  test('in the room wins over online, whichever arrives first, and counts once', async () => {
+  test('on-site attendance wins over a later online mark, and counts once', async () => {
     const id = roster[2] ?? ''
     const base = [{ memberId: id, state: 'EXPECTED' }]
     await secretary.call(putAct, act(secretary, attendance.putAttendance, { body: mark(id, 'PRESENT_ONSITE'), base }))
@@ -263,8 +263,8 @@ describe('who was there', () => {
     expect((await recorder.call(meetings.getGathering, { params })).present).toBe(1)
   })
 
-  // Was: his taps on the way round met hers by chance, so that his last one overruled her word, and his phone said the contrary.
-  test('whoever taps round out of range does not overrule what another said meanwhile, and is told', async () => {
+  // Tapping cycles through the states, so one tap's base matches the other user's mark by chance.
+  test("repeated offline taps do not override another user's mark, and report MERGED", async () => {
     const id = roster[3] ?? ''
     const early = new Date(Date.now() - 60_000).toISOString()
     const taps = (['EXPECTED', 'PRESENT_ONSITE', 'PRESENT_ONLINE', 'LEAVE', 'ABSENT'] as const).map((state) => ({ memberId: id, state }))
@@ -278,12 +278,12 @@ describe('who was there', () => {
     expect(await stateOf(id)).toBe('PRESENT_ONSITE')
   })
 
-  test('a sign-in that arrives after the code is gone goes to the recorder, who lets it hold', async () => {
+  test('a sign-in delivered after its code expired becomes a conflict that the recorder can accept', async () => {
     const [self = ''] = members
     const where = { ...params, memberId: self }
     const deviceAt = new Date(Date.now() - 600_000).toISOString()
     const signIn = { params: where, body: { how: 'CODE', token: 'seen-without-a-network', deviceAt } }
-    // Somebody who is in range and shows a code that is no longer good is told so, and nobody is troubled with it.
+    // An online user with an expired code gets the error directly, and no conflict is created.
     expect(await member.call(putAct, act(member, attendance.signInToGathering, signIn))).toMatchObject({
       outcome: 'REFUSED',
       problem: { code: 'CODE_EXPIRED' },
@@ -291,7 +291,7 @@ describe('who was there', () => {
     const late = { deviceAt }
     expect(await member.call(putAct, act(member, attendance.signInToGathering, signIn, late))).toMatchObject({ outcome: 'CONFLICT' })
     expect(await stateOf(self)).toBe('EXPECTED')
-    // Said again, and again: it is one question, not three.
+    // Repeating the sign-in updates the one conflict.
     const again = () => member.call(putAct, act(member, attendance.signInToGathering, signIn, late))
     expect([(await again()).outcome, (await again()).outcome]).toEqual(['CONFLICT', 'CONFLICT'])
     const at = { organisationId: params.organisationId }
@@ -304,11 +304,11 @@ describe('who was there', () => {
   })
 })
 
-describe('the shelf', () => {
+describe('the offline snapshot', () => {
   const keysOf = (page: { entries: { operation: string; params: Record<string, string> }[] }) => page.entries.map(keyOf)
   const gatheringKey = (where: Params) => keyOf({ operation: meetings.getGathering.id, params: where })
 
-  /** Everything a phone would have, asked page by page. */
+  /** Downloads all pages, as a phone does. */
   async function pull(person: Person, since?: string) {
     const entries = []
     let page = await person.call(getShelf, { query: since === undefined ? {} : { since } })
@@ -321,7 +321,7 @@ describe('the shelf', () => {
     return { entries, held, cursor: page.cursor }
   }
 
-  test('holds what its owner may see, and then only what changed', async () => {
+  test('sends all visible data first, and then only changes', async () => {
     await testApp.catchUp()
     const first = await pull(recorder)
     expect(keysOf(first)).toEqual(expect.arrayContaining([gatheringKey(params), 'identity.me']))
@@ -332,11 +332,11 @@ describe('the shelf', () => {
     const next = await pull(recorder, first.cursor)
     expect(keysOf(next)).toEqual([gatheringKey(params)])
     expect(next.entries[0]?.answer).toMatchObject({ id: params.gatheringId, state: 'IN_PROGRESS' })
-    // Cut off before it was kept: the same cursor gives the same.
+    // After an interrupted download, the same cursor returns the same entries.
     expect(keysOf(await pull(recorder, first.cursor))).toEqual(keysOf(next))
   })
 
-  test('comes in pages that go on where the last one was kept', async () => {
+  test('is paged, resumes from the last cursor, and includes changes made while paging', async () => {
     const body = { segments: [{ id: '', kind: 'PARTY_LECTURE' as const }], mode: 'ONSITE' as const, plannedStart: new Date().toISOString() }
     for (let n = 0; n < 30; n += 1) {
       await recorder.call(meetings.putGathering, {
@@ -350,7 +350,7 @@ describe('the shelf', () => {
     expect(gatherings.length).toBeGreaterThan(30)
     expect(new Set(gatherings).size).toBe(gatherings.length)
     expect((await pull(recorder, whole.cursor)).entries).toEqual([])
-    // Cut off after the first page, gone on with after something on it has changed: the end leads to now.
+    // Stop after the first page, change a gathering on it, then resume.
     const first = await recorder.call(getShelf)
     const planned = first.entries.find(({ answer }) => (answer as { state?: string } | null)?.state === 'PLANNED')
     const sent = planned?.params as Params
@@ -360,7 +360,7 @@ describe('the shelf', () => {
     expect(rest.entries.find((entry) => keyOf(entry) === gatheringKey(sent))?.answer).toMatchObject({ state: 'CANCELLED' })
   })
 
-  test('of a group leader holds the meetings of the group, and what changes in them', async () => {
+  test("gives a group leader only the group's meetings and their changes", async () => {
     const group = await foundGroup(testApp, testApp.node('甲村党支部'), '甲村第一党小组')
     const leader = await testApp.signIn('GROUP_LEADER', group, { name: '普阿诺', memberId: members[0] ?? '' })
     const own = { organisationId: group.id, gatheringId: randomUUID() }
@@ -380,7 +380,7 @@ describe('the shelf', () => {
     expect(next.entries.find((entry) => keyOf(entry) === gatheringKey(own))?.answer).toMatchObject({ state: 'CANCELLED' })
   })
 
-  test('has a theme-day kit from above before its day, and no longer once it was withdrawn', async () => {
+  test("includes a superior's theme-day kit until it is withdrawn", async () => {
     const town = testApp.node('甲镇党委')
     const publisher = await testApp.signIn('COMMITTEE_ADMIN', town)
     const kit = { organisationId: town.id, kitId: randomUUID() }
@@ -399,7 +399,7 @@ describe('the shelf', () => {
     expect((await pull(member, next.cursor)).entries[0]?.answer).toMatchObject({ kits: [] })
   })
 
-  test('for another post begins anew and holds nothing of the first', async () => {
+  test("ignores another post's cursor and includes none of that post's data", async () => {
     const foreign = await testApp.signIn('RECORDER', '丙村党支部')
     const { cursor } = await pull(recorder)
     const page = await pull(foreign, cursor)

@@ -1,4 +1,7 @@
-/** Who hears that a report or a case has moved: the systems of the agencies that have a part in it, and whoever handed it in. Nobody hears of a complaint. */
+/**
+ * Creates webhook deliveries when a report or case changes. They go to the systems of the agencies involved and to the partner that
+ * submitted it. Complaints are never announced.
+ */
 import { type Context, type Event, hashOf, idOf, type Projection, sql } from '#platform'
 import { kindOf } from '#procedures'
 import { findProcedure } from '#procedures/definitions'
@@ -6,7 +9,7 @@ import { type Delivery, listens, putDeliveries } from './deliveries.ts'
 import { isTaken } from './assignedCases.ts'
 
 type Hearer = Pick<Delivery, 'county' | 'partnerId' | 'subject'> & { caseId: string }
-/** By the id of the report. Steps that are read together are announced as one. */
+/** Events by case id. Several steps in one batch produce one delivery. */
 type Moves = Map<string, Event[]>
 
 export const announceReports: Projection = {
@@ -26,7 +29,7 @@ export const announceReports: Projection = {
         ),
       )
   },
-  // A rebuild must not send the past again.
+  // A rebuild must not resend past events.
   refills: true,
   async reset() {},
 }
@@ -34,7 +37,7 @@ export const announceReports: Projection = {
 const deliveryOf = (moves: Moves, { caseId, ...to }: Hearer, type: Delivery['type'], data: Delivery['data']): Delivery[] =>
   (moves.get(caseId) ?? []).slice(-1).map(({ id, at }) => ({ ...to, id: idOf(hashOf([id, to.partnerId, data])), type, data, madeAt: at }))
 
-/** A step that leaves it where it stands gives it to nobody. */
+/** Checks whether the event assigns the report. A step that stays in the same state does not. */
 const gives = ({ data }: Event) => data['state'] === 'ASSIGNED' && findProcedure('report')?.steps[String(data['step'])]?.to !== 'same'
 
 async function toAgencies(ctx: Context, moves: Moves): Promise<Delivery[]> {
@@ -62,7 +65,10 @@ async function toDepartments(ctx: Context, moves: Moves): Promise<Delivery[]> {
   )
 }
 
-/** Of the report that the order follows now, and of its first one, whose last step took the token away. */
+/**
+ * Builds deliveries for the partners that submitted orders. It covers the order's current report and its original one, whose last step
+ * moved the token to another case.
+ */
 async function toSenders(ctx: Context, moves: Moves): Promise<Delivery[]> {
   const ids = [...moves.keys()]
   const hearers = await ctx.query(sql<Hearer & { orderNumber: string }>`

@@ -1,4 +1,6 @@
-/** Cases of service items in a department's own system: it reads what was applied for, so that nobody types it again, and sends back what its people have done. */
+/**
+ * Partner API for service cases. A department's system reads applications, so that staff need not retype them, and sends back their steps.
+ */
 import { itsKind, move, present, readCaseDetail, refuse, refuseAmiss, type CaseDetail } from '#modules/core/cases'
 import type { BodyOf, QueryOf, ReturnsOf } from '#contract/operation'
 import * as contract from '#contract/public-services/partners'
@@ -13,7 +15,7 @@ type Keys = Pick<Services, 'secrets'>
 const sidesOf = ({ agencyId }: Partner, { offices }: CaseDetail) =>
   [...offices].flatMap(([side, { id }]) => (id === agencyId ? [side] : []))
 
-/** SQL: the turn `t` is one that a system takes. What was handed up for being late, and looking on, are for people. */
+/** SQL condition: a partner system may handle task `t`. Escalated tasks and read-only access are for people only. */
 export const isTaken = sql`t.side in ('window', 'department', 'head', 'station') and not t.raised`
 
 const renewKey = () =>
@@ -23,7 +25,10 @@ const renewKey = () =>
     'For cases, have the key renewed by a present head of this agency.',
   )
 
-/** The department's system that calls. Whoever was shown its key must head the agency today. @throws DomainError KEY_REFUSED, NOT_ALLOWED */
+/**
+ * Authenticates a department's system. The user who received its key must still head the agency.
+ * @throws DomainError KEY_REFUSED, NOT_ALLOWED
+ */
 async function systemOf(ctx: Context, { identity }: Pick<Services, 'identity'>): Promise<Partner> {
   const partner = await partnerOf(ctx, undefined, 'DEPARTMENT')
   const posts = partner.keyedBy === null ? undefined : await identity.posts(ctx, partner.keyedBy)
@@ -32,7 +37,7 @@ async function systemOf(ctx: Context, { identity }: Pick<Services, 'identity'>):
 }
 
 /**
- * The work sees this one case, and the applicant sees that the system looked.
+ * Runs `work` with access to only this case, and writes an audit row that the applicant can see.
  * @throws DomainError KEY_REFUSED, NOT_ALLOWED, NOT_FOUND
  */
 export async function withGivenCase<T>(
@@ -87,7 +92,11 @@ export async function getGivenCase(ctx: Context, whole: CaseDetail, partner: Par
 export const hasFile = ({ rows }: CaseDetail, fileId: string): boolean =>
   rows.flatMap(({ answers }) => filesIn(answers)).some((file) => file.fileId === fileId)
 
-/** Whoever has the key can act by it, so it can do nothing that they could not do at their desk, and what it does is their hand. @throws DomainError NOT_ALLOWED */
+/**
+ * Returns the user who received the key. They could act through it, so the system gets no more rights than they have, and its steps count
+ * as theirs for separation of duties.
+ * @throws DomainError NOT_ALLOWED
+ */
 async function holderOf(ctx: Context, { keyedBy }: Partner) {
   const holder = await ctx.find(sql<{ id: string; name: string; personId: string | null; subjectId: string | null }>`
     select id, name, person_id, subject_id from platform.account where id = ${keyedBy}`)
@@ -95,7 +104,10 @@ async function holderOf(ctx: Context, { keyedBy }: Partner) {
   throw renewKey()
 }
 
-/** Once for each `entryId`, by the same rules as at a desk. @throws DomainError WRONG_STATE, SAME_PERSON, STALE_VERSION, INVALID, ID_TAKEN */
+/**
+ * Takes a step under the same rules as for staff. Idempotent by `entryId`.
+ * @throws DomainError WRONG_STATE, SAME_PERSON, STALE_VERSION, INVALID, ID_TAKEN
+ */
 export async function moveGivenCase(
   ctx: Context,
   keys: Services,

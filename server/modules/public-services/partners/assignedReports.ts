@@ -1,4 +1,4 @@
-/** Reports in an agency's own system: it reads those in which the agency has a part, and takes the steps of the unit while the agency is the unit. */
+/** Partner API for reports. An agency's system reads the reports that involve the agency, and takes steps while it is the handling unit. */
 import { asReadBy, move, present, readCaseDetail, refuse, refuseAmiss, type CaseDetail } from '#modules/core/cases'
 import type { BodyOf, QueryOf, ReturnsOf } from '#contract/operation'
 import * as contract from '#contract/public-services/partners'
@@ -9,7 +9,7 @@ import { type Partner, partnerOf } from './partners.ts'
 const systemOf = (ctx: Context) => partnerOf(ctx, undefined, 'DEPARTMENT')
 const sidesOf = ({ agencyId }: Partner, { offices }: CaseDetail) => (offices.get('unit')?.id === agencyId ? ['unit'] : [])
 
-/** The work sees this one report, and the audit names the system. @throws DomainError KEY_REFUSED, NOT_FOUND */
+/** Runs `work` with access to only this report, and audits it under the system's name. @throws DomainError KEY_REFUSED, NOT_FOUND */
 export async function withGiven<T>(
   ctx: Context,
   keys: Keys,
@@ -47,7 +47,10 @@ export async function getGiven(ctx: Context, whole: CaseDetail, partner: Partner
   return { id, number, category, areaCode, spot, state, ...next, ...storyOf(whole, shown, ctx.now) }
 }
 
-/** Once for each `entryId`, by the same rules as at a desk. @throws DomainError WRONG_STATE, INVALID, ID_TAKEN, FILE_MISSING */
+/**
+ * Takes a step under the same rules as for staff. Idempotent by `entryId`.
+ * @throws DomainError WRONG_STATE, INVALID, ID_TAKEN, FILE_MISSING
+ */
 export async function moveGiven(
   ctx: Context,
   keys: Services,

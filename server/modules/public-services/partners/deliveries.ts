@@ -1,29 +1,29 @@
-/** What partners are to hear: written down first, and sent by webhooks.ts. Neither file knows what the news is about. */
+/** The webhook outbox. Deliveries are stored here and sent by webhooks.ts. Neither file depends on the content of the events. */
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import type * as contract from '#contract/public-services/partners'
 import { holds } from '#contract/roles'
 import { addJob, afterCursor, type Context, insert, type Job, keyOfMoment, type Node, pageOf, sql, type TasksOf } from '#platform'
 
 export interface Delivery {
-  /** Of the partner. */
+  /** The partner's county. */
   county: string
   id: string
   partnerId: string
   type: (typeof contract.deliveryTypes)[number]
   subject: string
-  /** Ids and codes only: it is kept in clear, and outlives an erased case. */
+  /** Ids and codes only, because it is stored unencrypted and remains after the case is erased. */
   data: Record<string, unknown>
   madeAt: string
 }
 
-/** SQL: the partner `p` is not revoked, and its agency not closed. */
+/** SQL condition: partner `p` is not revoked and its agency is not closed. */
 export const isInUse = sql`(p.key_hash is not null and exists (select from agencies.agency g where g.id = p.agency_id and g.closed_on is null))`
-/** SQL: does it get deliveries? */
+/** SQL condition: partner `p` is active and has a webhook URL. */
 export const listens = sql`(${isInUse} and p.webhook <> '')`
 
 const wake = (ctx: Context) => addJob(ctx, 'partners.deliver', {}, { key: 'partners.deliver' })
 
-/** Once for each id. */
+/** Queues deliveries. Idempotent by id. */
 export async function putDeliveries(ctx: Context, deliveries: readonly Delivery[]): Promise<void> {
   if (deliveries.length === 0) return
   const rows = deliveries.map((one) => ({ ...one, nextAt: ctx.now }))
@@ -47,7 +47,7 @@ export async function listDeliveries(
   return pageOf(rows, limit)
 }
 
-/** One delivery, or all that have not arrived: now, under the same ids, with all attempts anew. */
+/** Requeues one delivery, or all undelivered ones, for immediate sending. They keep their ids and the attempt count restarts. */
 export async function replay(ctx: Context, node: Node, partnerId: string, id?: string): Promise<{ count: number }> {
   const { length: count } = await ctx.query(sql`
     update partners.delivery set state = 'WAITING', attempts = 0, failure = null, status = null, next_at = ${ctx.now}
@@ -57,7 +57,7 @@ export async function replay(ctx: Context, node: Node, partnerId: string, id?: s
   return { count }
 }
 
-/** Dead letters wait for the head who can send them again. */
+/** Gives the agency's head a task for each partner that has dead letters to replay. */
 export const toReplay: TasksOf = async (ctx) => {
   const { post } = ctx.caller
   if (post === null || !holds(post.role, 'change:agency', true)) return []
@@ -80,7 +80,7 @@ export const toReplay: TasksOf = async (ctx) => {
 const keptDays = 30
 const mostForgotten = 5000
 
-/** Every night at 03:25, Asia/Shanghai. What has not arrived stays. */
+/** Purges old delivered rows nightly at 03:25 Asia/Shanghai. Undelivered rows are kept. */
 export const forgetOld: Job = {
   name: 'partners.forgetOld',
   cron: '25 19 * * *',

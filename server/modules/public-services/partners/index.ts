@@ -1,4 +1,4 @@
-/** Partners 对接系统: systems of others hand reports in, are given them and hear of them; and what everybody may take away. */
+/** Partners (对接系统): APIs and webhooks for external systems that submit or handle reports and cases, plus public open data. */
 import type { Module } from '#platform'
 import { announceReports } from './announce.ts'
 import { forgetOld, toReplay } from './deliveries.ts'

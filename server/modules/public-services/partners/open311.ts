@@ -1,4 +1,4 @@
-/** The routes of GeoReport v2: each answer and each refusal as JSON, or as XML with the specification's element names. */
+/** Open311 GeoReport v2 routes. Responses and errors are JSON, or XML with the specification's element names. */
 import * as contract from '#contract/public-services/georeport'
 import type { Operation, ReturnsOf } from '#contract/operation'
 import { type Call, type Context, handle, type RouteHandler, inLanguage, type Refusal, type Services } from '#platform'
@@ -8,7 +8,7 @@ import { xmlOf } from './xml.ts'
 
 const xmlType = 'text/xml; charset=utf-8'
 
-/** What the items of each list are called. */
+/** The XML element name for the items of each list. */
 const itemOf: Record<string, string> = {
   endpoints: 'endpoint',
   formats: 'format',
@@ -29,7 +29,7 @@ function element(name: string, value: unknown): unknown {
 
 const asXml = (root: string, value: unknown) => xmlOf({ [root]: element(root, value) })
 
-/** The specification knows 400, 403 and 404. Statuses that say “try again” stay as they are. */
+/** Formats an error. The specification defines only 400, 403 and 404; retryable statuses (429, 5xx) are also kept. */
 const refusal: Refusal = ({ status: ours, fields, sentence }, language, path) => {
   const status = [403, 404, 429].includes(ours) || ours >= 500 ? ours : 400
   const named = fields.map(
@@ -40,7 +40,7 @@ const refusal: Refusal = ({ status: ours, fields, sentence }, language, path) =>
   return { status, mediaType: 'application/json; charset=utf-8', text: JSON.stringify(errors) }
 }
 
-/** @param root the outermost element of its XML */
+/** Creates a handler that responds with JSON or XML. @param root the name of the XML root element */
 function route<O extends Operation>(
   operation: O,
   root: string,

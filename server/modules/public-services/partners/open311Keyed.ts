@@ -1,4 +1,7 @@
-/** GeoReport v2 with a key: a request is an order, and FixMyStreet's updates follow and answer the partner's own orders. */
+/**
+ * GeoReport v2 endpoints that need an API key. A service request becomes an order. The FixMyStreet update extension lets a partner track
+ * and respond to its own orders.
+ */
 import { assertServed, findServedArea } from '#modules/directory/agencies'
 import type * as contract from '#contract/public-services/georeport'
 import type { BodyOf, QueryOf } from '#contract/operation'
@@ -23,7 +26,7 @@ function reporterIn({ first_name: first = '', last_name: last = '', phone = '' }
   return { name: /\p{Script=Han}/u.test(last) ? last + first : `${first} ${last}`.trim(), phone }
 }
 
-/** Without name, telephone and mail address; the last is read for nothing else. */
+/** Masks the reporter's name, phone and email in a text. The email is used for nothing else. */
 const wordsIn = (sent: Filed, words = '') =>
   [sent.first_name, sent.last_name].reduce<string>(
     (left, name = '') => unsigned(left, { name }),
@@ -35,7 +38,10 @@ function attributeOf(sent: Filed, code: 'township' | 'external_id'): string | un
   return sent[`attribute[${code}]`] || pair?.slice(code.length + 1) || undefined
 }
 
-/** The place is `address_id`, or the grid around the spot, or the township. @throws DomainError KEY_REFUSED, INVALID, NOT_FOUND */
+/**
+ * Creates an order. Its area comes from `address_id`, else the grid containing the coordinates, else the township attribute.
+ * @throws DomainError KEY_REFUSED, INVALID, NOT_FOUND
+ */
 export async function postRequest(ctx: Context, services: Services, origin: string, sent: Filed) {
   const partner = await partnerOf(ctx, sent.api_key)
   const county = await countyOf(ctx, sent)
@@ -62,13 +68,13 @@ export async function postRequest(ctx: Context, services: Services, origin: stri
   return [{ service_request_id: number, token: tokenId, service_notice: notice[ctx.caller.language] }]
 }
 
-/** Where each order stands that last moved in this time, the earliest first; the last day unless told. */
+/** Lists the status of each order last updated in the time range, oldest first. The default range is the last 24 hours. */
 export async function listUpdates(ctx: Context, keys: Keys, asked: QueryOf<typeof contract.listUpdates>) {
   const partner = await partnerOf(ctx, asked.api_key)
   const county = await countyOf(ctx, asked)
   const until = new Date(asked.end_date || ctx.now)
   const from = new Date(asked.start_date || until.getTime() - dayMilliseconds)
-  // An order that was joined to another report has moved when either has.
+  // An order that was merged into another report counts as updated when either report changes.
   const moved = await ctx.query(sql<{ orderNumber: string; at: string; entries: number }>`
     select o.order_number, max(r.moved_at) as at, sum(r.entries)::int as entries
     from partners.order o join reports.token t on t.id = o.token_id join reports.report r on r.id in (t.case_id, o.case_id)
@@ -79,7 +85,7 @@ export async function listUpdates(ctx: Context, keys: Keys, asked: QueryOf<typeo
     const { number, state, stateWords, report } = await getOrder(ctx, keys, partner, orderNumber)
     const last = report?.line.at(-1)
     updates.push({
-      // The partner's own update comes back under the id that it was given.
+      // An update that the partner posted is listed with the id that the POST returned.
       update_id: last?.id ?? `${number}-${entries}`,
       service_request_id: number,
       status: ['FIXED', 'CONFIRMED'].includes(state)
@@ -94,7 +100,10 @@ export async function listUpdates(ctx: Context, keys: Keys, asked: QueryOf<typeo
   return updates
 }
 
-/** OPEN says that it is not solved, or objects; FIXED confirms. Once for each `update_id`. @throws DomainError WRONG_STATE while it is worked on */
+/**
+ * Applies the reporter's response: OPEN reopens or objects, and FIXED confirms. Idempotent by `update_id`.
+ * @throws DomainError WRONG_STATE while the report is still being handled
+ */
 export async function postUpdate(ctx: Context, keys: Services, sent: BodyOf<typeof contract.postUpdate>) {
   const partner = await partnerOf(ctx, sent.api_key)
   for (const name of ['service_request_id', 'update_id', 'status'] as const) if (!sent[name]) throw missing(name)

@@ -1,4 +1,4 @@
-/** GeoReport v2 without a key. Reports are read by `readPublic` alone, and filtered only by what it says. */
+/** GeoReport v2 endpoints that need no API key. They read reports through `readPublic` and filter only on public fields. */
 import { actsAsCounty } from '#modules/directory/areas'
 import type * as contract from '#contract/public-services/georeport'
 import type { QueryOf } from '#contract/operation'
@@ -17,7 +17,7 @@ export const missing = (name: string) => validationError('INVALID', `query.${nam
 export const unknown = (name: string) => new DomainError('NOT_FOUND', { sentence: { zh: `没有这个 ${name}。`, en: `No such ${name}.` } })
 export const startOf = (day: string) => `${day}T00:00:00+08:00`
 
-/** @throws DomainError INVALID, NOT_FOUND */
+/** Validates `jurisdiction_id` and returns it as a county code. @throws DomainError INVALID, NOT_FOUND */
 export async function countyOf(ctx: Context, { jurisdiction_id: county }: { jurisdiction_id?: string | undefined }): Promise<string> {
   if (!county) throw missing('jurisdiction_id')
   if (await ctx.find(sql`select from areas.area where code = ${`${county}000000`} and ${actsAsCounty('area')}`)) return county
@@ -54,7 +54,10 @@ export async function listServices(ctx: Context, county: string) {
     }))
 }
 
-/** Every service asks for the township, since a spot names its place only where grids are drawn. @throws DomainError NOT_FOUND */
+/**
+ * Returns a service definition. The township is always required, because coordinates identify an area only where grids are drawn.
+ * @throws DomainError NOT_FOUND
+ */
 export async function getService(ctx: Context, county: string, code: string) {
   if (categoryOf(code).code !== code) throw unknown('service_code')
   const values = await ctx.query(sql<{ key: string; name: string }>`
@@ -86,13 +89,13 @@ const asRequest = ({ caller: { language } }: Context, origin: string, one: Publi
   media_url: one.photoIds[0] && `${origin}/api/reports/${one.id}/photos/${one.photoIds[0]}`,
 })
 
-/** A number begins with its county. */
+/** SQL condition: the report has one of these numbers. The first six digits of a number are its county. */
 const isNumbered = (numbers: string[]) => sql`r.id = any(array(
   select k.id from unnest(${numbers}::text[]) n join cases.case k on k.county = left(n, 6) and k.number = n))`
 
 /**
- * What a partner has filed is answered for even where it is not public: by the report that it became, else by its status alone. A complaint looks like
- * whatever is handled elsewhere.
+ * Finds a partner's order that is not public under its own number. Returns the public report that it became, or else only its status. A
+ * complaint looks like any other report that is handled elsewhere.
  */
 async function findFiled(ctx: Context, origin: string, number: string) {
   const order = await ctx.find(sql<{ caseId: string | null; state: string | null; category: string; madeAt: string }>`
@@ -111,7 +114,7 @@ async function findFiled(ctx: Context, origin: string, number: string) {
   }
 }
 
-/** @throws DomainError NOT_FOUND, also for what came from a phone and is not public */
+/** Returns one service request. @throws DomainError NOT_FOUND, also for a non-public report from the mobile app */
 export async function getRequest(ctx: Context, origin: string, number: string) {
   const [one] = await readPublic(ctx, isNumbered([number]), 1)
   const found = one === undefined ? await findFiled(ctx, origin, number) : asRequest(ctx, origin, one)
@@ -119,7 +122,10 @@ export async function getRequest(ctx: Context, origin: string, number: string) {
   return found
 }
 
-/** Dates count as whole days in Asia/Shanghai: halving a range would otherwise find the minute. @throws DomainError INVALID */
+/**
+ * Builds the date filter in whole days (Asia/Shanghai), so that a binary search cannot reveal the minute of a report.
+ * @throws DomainError INVALID
+ */
 function isWithin({ now }: Context, dates: (string | undefined)[]) {
   const [from, until] = dates.map((moment) => (moment ? dayOf(new Date(moment)) : undefined))
   const last = until ?? (from === undefined ? dayOf(now) : addDays(from, mostDays))
@@ -149,7 +155,9 @@ export async function listRequests(ctx: Context, origin: string, asked: QueryOf<
   )
 }
 
-/** Only tokens of partners: that of a phone opens nothing without its secret. @throws DomainError NOT_FOUND */
+/**
+ * Resolves the token of a partner's order. Tokens from the mobile app need their secret and are not accepted. @throws DomainError NOT_FOUND
+ */
 export async function getToken(ctx: Context, token: string) {
   const order = isId(token)
     ? await ctx.find(sql<{ number: string }>`select number from partners.order where token_id = ${token}`)

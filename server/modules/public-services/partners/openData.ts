@@ -1,4 +1,4 @@
-/** What is public of reports, to take away: CSV, GeoJSON, their dictionary, and RSS. */
+/** Open data on public reports: CSV, GeoJSON, a data dictionary and RSS feeds. */
 import { setImmediate as others } from 'node:timers/promises'
 import { stringify } from 'csv-stringify/sync'
 import { actsAsCounty } from '#modules/directory/areas'
@@ -63,7 +63,7 @@ const featureOf = (one: PublicReport) => ({
   properties: cellsOf(one),
 })
 
-/** Readers take the description for HTML, so it is escaped once more. */
+/** Feed readers treat the description as HTML, so it is escaped a second time. */
 const itemOf = (one: PublicReport, link: string, language: 'zh' | 'en') => ({
   title: [categoryOf(one.category).words[language], one.areaName, one.stateWords[language]].join(' · '),
   link: `${link}#${one.id}`,
@@ -72,7 +72,7 @@ const itemOf = (one: PublicReport, link: string, language: 'zh' | 'en') => ({
   pubDate: new Date(startOf(one.madeOn)).toUTCString(),
 })
 
-/** A large county's month takes half a second to write: other requests are answered in between. */
+/** Serializes rows in batches and yields to other requests in between. A large county's month takes half a second. */
 async function inPortions<T>(rows: readonly PublicReport[], write: (some: PublicReport[]) => T): Promise<T[]> {
   const written: T[] = []
   for (let n = 0; n < rows.length; n += 100) written.push(await others(write(rows.slice(n, n + 100))))

@@ -1,4 +1,4 @@
-/** Orders 工单: reports that a partner hands in for somebody. It follows them as the holder of their token does. */
+/** Orders (工单): reports that a partner submits for a resident. The partner tracks them with the rights of a token holder. */
 import { randomBytes, randomUUID } from 'node:crypto'
 import { areaOf } from '#modules/directory/agencies'
 import { prefixOf } from '#modules/directory/areas'
@@ -24,18 +24,19 @@ import type { Partner } from './partners.ts'
 type Order = Omit<Sent, 'source' | 'called'> & { orderNumber: string | undefined; reporter: Reporter }
 type Receipt = { number: string; tokenId: string }
 
-/** Of one partner in ten minutes. */
+/** Rate limit per partner per ten minutes. */
 const mostOrders = 3000
 
-/** SQL: is `o` an order of this partner? */
+/** SQL condition: order `o` belongs to this partner. */
 export const isOf = ({ county, id }: Partner) => sql`o.county = ${county} and o.partner_id = ${id}`
 
-/** Only a mobile number is kept, since messages go to it. */
+/** Extracts a mobile number. Other numbers are dropped, because they cannot receive SMS. */
 const mobileIn = (phone: string): string => /^(?:(?:\+|00)?86)?(1\d{10})$/.exec(phone.replaceAll(/[\s()-]/g, ''))?.[1] ?? ''
 
 /**
- * The same order number gets the first receipt, whatever comes with it. Whoever left a mobile number is sent a link of their own.
- * @throws DomainError INVALID outside the area of its agency, FILE_MISSING, TOO_MANY_ATTEMPTS
+ * Files an order, and texts a tracking link to a reporter who gave a mobile number. A repeated order number returns the first receipt, even
+ * with different content.
+ * @throws DomainError INVALID outside the agency's area, FILE_MISSING, TOO_MANY_ATTEMPTS
  */
 export async function putOrder(ctx: Context, services: Services, partner: Partner, origin: string, order: Order): Promise<Receipt> {
   const [tokenId, secret] = [randomUUID(), randomBytes(16).toString('hex')]
@@ -64,7 +65,7 @@ export async function putOrder(ctx: Context, services: Services, partner: Partne
   return { number, tokenId }
 }
 
-/** `state` is null where the token follows no report. @throws DomainError NOT_FOUND */
+/** Loads an order's token. `state` is null if the order was withdrawn or became a complaint. @throws DomainError NOT_FOUND */
 const tokenOf = (ctx: Context, partner: Partner, orderNumber: string) =>
   ctx.get(sql<Token & { number: string; state: string | null; isOfUnit: boolean; withdrawn: boolean }>`
     select t.county, t.id, t.case_id, t.part, t.own_case_id, t.case_id is null as withdrawn, o.number, r.state,
@@ -72,7 +73,10 @@ const tokenOf = (ctx: Context, partner: Partner, orderNumber: string) =>
     from partners.order o join reports.token t on t.id = o.token_id left join reports.report r on r.id = t.case_id
     where ${isOf(partner)} and o.order_number = ${orderNumber}`)
 
-/** Of a complaint it says only that it is handled elsewhere: the accused may work where the key is. @throws DomainError NOT_FOUND */
+/**
+ * Returns an order's status. A complaint is shown only as handled elsewhere, because the accused may work at the partner's agency.
+ * @throws DomainError NOT_FOUND
+ */
 export async function getOrder(
   ctx: Context,
   keys: Keys,
@@ -87,7 +91,9 @@ export async function getOrder(
   return { ...standing, report }
 }
 
-/** @throws DomainError NOT_FOUND, WRONG_STATE, INVALID, ID_TAKEN */
+/**
+ * Takes a reporter's step on an order, such as confirming or reopening it. @throws DomainError NOT_FOUND, WRONG_STATE, INVALID, ID_TAKEN
+ */
 export async function answerOrder(
   ctx: Context,
   keys: Services,

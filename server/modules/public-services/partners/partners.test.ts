@@ -1,4 +1,4 @@
-/** Given 楚雄市 with an app, the hotline and the systems of two departments, which listen on a real server. */
+/** Tests partners in 楚雄市: an app, the hotline and two department systems, whose webhooks go to a local HTTP server. */
 import { randomUUID } from 'node:crypto'
 import { once } from 'node:events'
 import { createServer, type ServerResponse } from 'node:http'
@@ -119,7 +119,7 @@ const post = (format: string, more: Values = {}) => {
   return open311(`requests.${format}`, { api_key: app.secret, lat: '', ...thing, ...person, ...more }, 'POST')
 }
 
-test('a client that knows only the schema of GeoReport v2 files a report and follows it', async () => {
+test('a generic GeoReport v2 client can file a report and track it', async () => {
   const call = genericClient(`${ours}/open311/v2`, { jurisdiction_id: county, api_key: app.secret })
   const [service] = await call<Values[]>('service types')
   const { attributes } = await call<{ attributes: { code: string; values: Values[] }[] }>(
@@ -148,7 +148,7 @@ test('a client that knows only the schema of GeoReport v2 files a report and fol
   })
 })
 
-test('forms and XML as in the specification, and updates both ways', async () => {
+test('Open311 supports form bodies and XML, and updates can be listed and posted', async () => {
   const own = { 'attribute[external_id]': '17' }
   const [{ service_request_id = '', token } = {}] = await post('json', own)
   const one = { service_requests: { request: { service_request_id } } }
@@ -199,12 +199,12 @@ test.for<[number, Values]>([
   [400, { jurisdiction_id: '532530', address_id: '532530102201' }],
   [400, { description: 'a\0b' }],
   [400, { description: 'x'.repeat(70_000) }],
-])('bad request %# is refused in the form of the specification', async ([code, values]) => {
+])('bad request %# is rejected in the error format of the specification', async ([code, values]) => {
   expect(await post('json', values)).toEqual([{ code, description: expect.any(String) }])
   expect(await post('xml', values)).toHaveProperty('errors.error.code', String(code))
 })
 
-test('without a key nobody learns a minute, a spot, unread words or a complaint', async () => {
+test('public endpoints reveal no exact time, exact location, unreviewed text or complaint', async () => {
   const photo = await sendFile(anybody, await photoOf('green').toBuffer())
   const mine = await report(anybody, {
     what: `未审的话 ${signed}`,
@@ -245,7 +245,7 @@ test('without a key nobody learns a minute, a spot, unread words or a complaint'
   for (const column of csv.slice(0, csv.indexOf('\r')).split(',')) expect(dictionary).toContain(`\n${column},,`)
 })
 
-test('a page of another site reads the list in parts, with dates as clients write them', async () => {
+test('the request list supports CORS, paging and common date formats', async () => {
   const list = `${ours}/open311/v2/requests.json?jurisdiction_id=${county}`
   const part = async (more: string) => (await (await fetch(list + more)).json()) as unknown[]
   const all = await part('')
@@ -254,7 +254,7 @@ test('a page of another site reads the list in parts, with dates as clients writ
   expect((await fetch(list)).headers.get('access-control-allow-origin')).toBe('*')
 })
 
-test('an order of the hotline goes through the systems of two departments, and the caller has the last word', async () => {
+test('a hotline order passes through two department systems, and the caller confirms the result', async () => {
   const fileId = await sendFile(anybody, await photoOf('red').toBuffer())
   const [{ number }, again] = await Promise.all([order('A-1', { fileIds: [fileId] }), order('A-1', { fileIds: [fileId] })])
   expect(again).toEqual({ number })
@@ -301,7 +301,7 @@ test('an order of the hotline goes through the systems of two departments, and t
   expect(await rowOf(number)).toMatchObject({ source: 'HOTLINE', solved: true, verdict: 'GOOD', entries: 9 })
 })
 
-test('an order follows the report it is joined to but no complaint, and no unit confirms its own work', async () => {
+test('an order tracks the report it is merged into but not a complaint, and a unit cannot confirm its own work', async () => {
   const own = { secret: cleaners.secret, params: { orderNumber: 'B-1', entryId: randomUUID() } }
   const { number: original } = await anybody.call(contract.putOrder, { ...own, body: { what: '垃圾', areaCode: community } })
   await centre.take((await rowOf((await order('B-1')).number)).id, 'duplicate', { original })
@@ -315,7 +315,7 @@ test('an order follows the report it is joined to but no complaint, and no unit 
   await deliver(app, hotline, cleaners, builders)
 })
 
-test('keys are shown once, revoked and renewed by their own agency; webhooks go only where the operator allows', async () => {
+test('keys are shown once and only their agency can revoke or renew them; webhook URLs must be on the allowlist', async () => {
   const { head, params, body, secret } = await register(urban, 'DEPARTMENT', '/second')
   const statusOf = async (key = '') => (await anybody.ask(contract.listGiven, { secret: key })).status
   expect(await head.call(contract.putPartner, { params, body })).toEqual({ keys: null })
@@ -332,7 +332,7 @@ test('keys are shown once, revoked and renewed by their own agency; webhooks go 
   expect([await statusOf(secret), await statusOf(keys?.key)]).toEqual([403, 200])
 })
 
-test('a partner that hangs holds up nobody; after a day down it gets everything, and after two a dead letter is replayed', async () => {
+test('a hanging partner blocks no other; deliveries survive a one-day outage, and after two days become replayable dead letters', async () => {
   const hanging: ServerResponse[] = []
   behaves.set('/cleaners', (answer) => hanging.push(answer))
   behaves.set('/builders', (answer) => answer.writeHead(307, { location: '/canary' }).end())
@@ -346,7 +346,7 @@ test('a partner that hangs holds up nobody; after a day down it gets everything,
   await soon(() => expect([hanging.length, builders.about(lost).length]).toEqual([1, 1]))
   behaves.set('/cleaners', (answer) => answer.destroy())
   hanging[0]?.destroy()
-  /** The job runs at once, which tries nothing, and then when the next attempt is due. */
+  /** Runs the job twice per attempt: before the attempt is due, when it must send nothing, and again when it is due. */
   async function tryUntil(attempts: number) {
     for (let n = builders.about(lost).length; n < attempts; n += 1) {
       await runJobToEnd(testApp.app, 'partners.deliver')
@@ -372,7 +372,7 @@ test('a partner that hangs holds up nobody; after a day down it gets everything,
   expect([ids.length, new Set(ids).size]).toEqual([56, 1])
 })
 
-test('an address that the operator no longer allows is not asked', async () => {
+test('a webhook is not sent to an origin that was removed from the allowlist', async () => {
   testApp.app.services.webhookOrigins = []
   await order('C-1')
   await deliver()
@@ -381,7 +381,7 @@ test('an address that the operator no longer allows is not asked', async () => {
   expect(await hotline.deliveries('WAITING'), 'what has not arrived is kept').toHaveLength(1)
 })
 
-test('who reported stands in no answer, webhook, table or log, also when a request is refused or breaks', async () => {
+test("the reporter's identity appears in no response, webhook, table or log, even when a request is rejected or fails", async () => {
   await anybody.refusal(putReport, asReport({ what: signed, reporter, areaCode: 'x' }))
   await onServer(testApp.url, 'alter table reports.reporter add check (false) not valid')
   await anybody.refusal(putReport, asReport({ what: signed, reporter }))

@@ -1,4 +1,4 @@
-/** Registering a system, and knowing it by its key. */
+/** Registers partner systems and authenticates them by API key. */
 import { randomBytes } from 'node:crypto'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
 import type * as contract from '#contract/public-services/partners'
@@ -14,7 +14,7 @@ export interface Partner {
   name: string
   kind: (typeof contract.partnerKinds)[number]
   webhook: string
-  /** The account that was shown its key. */
+  /** The account that received the key. */
   keyedBy: string | null
 }
 
@@ -23,7 +23,11 @@ const refused = {
   en: 'The key is wrong, revoked, or not for this interface. Ask the agency that registered it.',
 }
 
-/** A key has 256 random bits, so wrong ones need no counting. @param kind any unless told @throws DomainError KEY_REFUSED */
+/**
+ * Authenticates a partner. A key has 256 random bits, so failed attempts need no rate limit.
+ * @param kind the required kind of partner; any kind by default
+ * @throws DomainError KEY_REFUSED
+ */
 export async function partnerOf(ctx: Context, key = ctx.caller.secret ?? '', kind?: Partner['kind']): Promise<Partner> {
   const partner = await ctx.find(sql<Partner>`select * from partners.partner p where key_hash = ${hashOfSecret(key)} and ${isInUse}`)
   if (partner !== undefined && partner.kind === (kind ?? partner.kind)) return partner
@@ -38,7 +42,10 @@ export const listPartners = (ctx: Context, node: Node) =>
     select id, name, kind, webhook, version, key_hash is null as revoked, ${counted('WAITING')} as waiting, ${counted('DEAD')} as dead
     from partners.partner p where agency_id = ${node.id} order by revoked, name, id`)
 
-/** New keys end the old ones at once, and let a revoked partner in again. Its kind never changes. @throws DomainError INVALID, ID_TAKEN, STALE_VERSION */
+/**
+ * Creates or updates a partner. Renewing invalidates the old keys immediately and reactivates a revoked partner. The kind cannot change.
+ * @throws DomainError INVALID, ID_TAKEN, STALE_VERSION
+ */
 export async function putPartner(
   ctx: Context,
   services: Services,
@@ -77,7 +84,7 @@ const newKeys = () => ({
   signingSecret: `whsec_${randomBytes(32).toString('base64')}`,
 })
 
-/** @throws DomainError NOT_FOUND */
+/** Revokes a partner's API key. @throws DomainError NOT_FOUND */
 export async function revoke(ctx: Context, node: Node, id: string): Promise<void> {
   await ctx.get(sql`${update('partners.partner', { id, agencyId: node.id }, { keyHash: null })} returning t.id`)
   ctx.happened('partners.key.revoked', node, id)

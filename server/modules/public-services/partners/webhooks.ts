@@ -8,17 +8,17 @@ type Due = Delivery & { attempts: number; webhook: string; signingSealed: Buffer
 type Outcome = { failure: (typeof deliveryFailures)[number] | null; status: number | null }
 
 const patienceMilliseconds = 15_000
-/** After 1, 2, 4 … minutes, then every hour: 49 hours in all. */
+/** Retries come after 1, 2, 4 … minutes and then hourly, for 49 hours in total. */
 const mostAttempts = 55
 const pause = sql`least(2 ^ d.attempts, 60) * interval '1 minute'`
 
-/** Has the operator allowed this scheme, host and port? */
+/** Checks the URL's scheme, host and port against the operator's allowlist (WEBHOOK_ORIGINS). */
 export function isAllowed({ webhookOrigins }: Services, address: string): boolean {
   const href = URL.parse(address)?.href ?? ''
   return webhookOrigins.some((origin) => href.startsWith(`${origin}/`))
 }
 
-/** The job only starts one line for each partner and ends, so a slow partner holds neither a worker, nor a connection, nor another partner. */
+/** Starts one background send loop per partner and returns, so that a slow partner blocks no worker, connection or other partner. */
 export function deliver(services: Services): Job {
   const sending = new Set<string>()
   const woken = new Set<string>()
@@ -46,7 +46,7 @@ export function deliver(services: Services): Job {
   }
 }
 
-/** The next attempt is set before this one is made, so a process that dies loses nothing. @returns was one due? */
+/** Sends the next due delivery. The retry is scheduled before sending, so a crash loses nothing. @returns whether a delivery was due */
 async function sendNext(services: Services, within: RunInTransaction, partnerId: string): Promise<boolean> {
   const due = await within((ctx) =>
     ctx.find(sql<Due>`
@@ -67,7 +67,7 @@ async function sendNext(services: Services, within: RunInTransaction, partnerId:
   return true
 }
 
-/** Of the answer only the status is read; a redirect is a refusal. */
+/** Posts one webhook and reads only the response status. A redirect counts as a failure. */
 async function send(services: Services, { id, partnerId, type, subject, madeAt, data, webhook, signingSealed }: Due): Promise<Outcome> {
   assertNoTransaction('a webhook')
   if (!isAllowed(services, webhook)) return { failure: 'NOT_ALLOWED', status: null }

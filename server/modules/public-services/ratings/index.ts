@@ -1,4 +1,4 @@
-/** Ratings 好差评: what a public service was worth to whoever was served, in their own judgement and in trips they did not have to make. */
+/** Ratings (好差评): applicants' ratings of public services, and the estimated savings from trips they did not have to make. */
 import { caseStepsHook } from '#modules/core/cases'
 import type { Module } from '#platform'
 import { followCases, jobs } from './links.ts'

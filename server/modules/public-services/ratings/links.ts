@@ -1,4 +1,7 @@
-/** Text messages: the link when a case has ended, a word when a bad review is answered. They name neither the service nor the rating: others may read a telephone. */
+/**
+ * Sends a rating link by SMS when a case closes, and a message when a bad review is answered. Messages name neither the service nor the
+ * rating, because other people may read the phone.
+ */
 import { randomBytes } from 'node:crypto'
 import { smsContent } from '#contract/administration/smsTemplates'
 import { addJob, rateLimit, type Context, DomainError, type Job, notify, type Projection, type Services, sql } from '#platform'
@@ -7,7 +10,7 @@ import { hashOfSecret } from './rate.ts'
 import { findServed, isRated, isStaffPhone, readCase } from './served.ts'
 
 const daySeconds = 86_400
-/** Nobody has proved that a telephone is theirs: whoever types another's cannot have it rung all day, nor rate for a whole village. */
+/** Daily limit per phone. Numbers are unverified, so it stops a user from spamming another person or rating for a whole village. */
 const mostADay = 5
 const atOnce = 20
 const mostForgotten = 5000
@@ -25,7 +28,7 @@ export const followCases: Projection = {
       await addJob(ctx, 'ratings.sendLinks', { ids: rated.slice(n, n + atOnce) }, { behind: 1 })
     for (const { id, isOrder } of ended) if (isOrder) await addJob(ctx, 'ratings.tellAnswer', { id }, { key: `ratings.tellAnswer ${id}` })
   },
-  // What was sent stays sent.
+  // A rebuild cannot undo sent messages.
   async reset() {},
 }
 
@@ -39,7 +42,9 @@ async function isWithinBudget(ctx: Context, { secrets }: Services, phone: string
   }
 }
 
-/** Once for a case. Nothing is sent without a telephone, or to that of staff: such a case counts as not rated. */
+/**
+ * Sends the rating link once per case. A case with no phone number, or with a staff member's number, gets no link and counts as unrated.
+ */
 async function sendLink(ctx: Context, services: Services, id: string): Promise<void> {
   const served = await findServed(ctx, services, await readCase(ctx, services, id))
   const phone = served?.applicant?.phone
@@ -100,7 +105,7 @@ const tellAnswer = (services: Services): Job => ({
   },
 })
 
-/** Every night at 03:50, Asia/Shanghai: links whose time is over. One that was not used leaves no row. */
+/** Purges expired links nightly at 03:50 Asia/Shanghai. The row of an unused link is deleted. */
 const forgetLinks: Job = {
   name: 'ratings.forgetLinks',
   cron: '50 19 * * *',

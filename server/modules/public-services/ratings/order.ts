@@ -1,4 +1,7 @@
-/** A bad review as an order (procedures/services/badReview.ts). It holds nothing of who rated, nor of which case, unless they agreed to be rung. */
+/**
+ * Turns a bad review into a rectification order (procedures/services/badReview.ts). The order identifies neither the rater nor the rated
+ * case, unless the rater agreed to a phone call.
+ */
 import { randomUUID } from 'node:crypto'
 import { areaOf, type Office, officesFor } from '#modules/directory/agencies'
 import { type StepHooks, openWithPast } from '#modules/core/cases'
@@ -11,14 +14,14 @@ import { type Keys, readCase, seeing, type Served } from './served.ts'
 
 const chosen = ({ id, name }: Office): Chosen => ({ entryId: id, name, organisationId: id })
 
-/** The nearest 政务服务管理局 that is not the office itself; above the province's stands its government. */
+/** Finds the office that decides appeals: the nearest 政务服务管理局 other than the rated office, or else the provincial government. */
 async function judgeOf(ctx: Context, office: Office): Promise<Office> {
   const centres = ['COUNTY', 'PREFECTURE', 'PROVINCE'].map((level) => ({ matter: 'ANY', level }))
   const found = await officesFor(ctx, await areaOf(ctx, office.id), [...centres, { matter: 'GOVERNMENT', level: 'PROVINCE' }])
   return found.find((each) => each !== undefined && each.id !== office.id) ?? office
 }
 
-/** @returns its id @throws DomainError INVALID */
+/** Opens the rectification order for a bad review. @returns its case id @throws DomainError INVALID */
 export async function openOrder(
   ctx: Context,
   keys: Services,
@@ -60,11 +63,11 @@ export async function openOrder(
   return id
 }
 
-/** What whoever rated reads of it: where it stands, and the answer. */
+/** Returns the rater's view of an order: its status and the office's answer. */
 export async function followOrder(ctx: Context, keys: Keys, id: string): Promise<ReturnsOf<typeof getRating>['order']> {
   const { defined, life, offices, closedOn, county } = await readCase(ctx, keys, id)
   const { answer } = life.answers
-  // It may have gone to whoever stands above.
+  // The order may have been escalated to a superior office.
   const asked = await ctx.find(sql<{ name: string }>`
     select g.name from cases.turn t join agencies.agency g on g.id = t.node_id
     where t.county = ${county} and t.case_id = ${id} and t.done_on is null order by t.since, length(t.path) desc limit 1`)

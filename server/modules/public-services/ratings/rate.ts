@@ -1,4 +1,4 @@
-/** What whoever was served reads, and their rating. Both run as nobody, behind the wall of this one case. */
+/** Reads and saves an applicant's rating. Both run anonymously, with row-level security limited to the one case. */
 import { hash } from 'node:crypto'
 import { readCaseDetail } from '#modules/core/cases'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
@@ -54,7 +54,7 @@ const refusals = {
   NOT_HERE: ['NOT_ALLOWED', '工作人员用过的设备上不能评价，请用自己的手机。', 'Not on a device that staff have used; use your own phone.'],
 } as const
 
-/** The same rating sent again changes nothing. @throws DomainError WRONG_STATE, NOT_ALLOWED, INVALID */
+/** Saves a rating and opens an order for a bad review. Idempotent. @throws DomainError WRONG_STATE, NOT_ALLOWED, INVALID */
 export async function rate(ctx: Context, keys: Services, caseId: string, deviceId: string, sent: Given): Promise<void> {
   const given = { ...sent, words: sent.words.trim(), reasons: ratingReasons.filter((reason) => sent.reasons.includes(reason)) }
   const { level, reasons } = given

@@ -1,4 +1,4 @@
-/** Given a township that serves people: they rate, a bad review is put right or appealed against, and the county reads sums. */
+/** Tests ratings in a township: applicants rate, bad reviews are answered or appealed, and the county reads the totals. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { agencyId } from '#modules/directory/agencies'
@@ -33,7 +33,7 @@ beforeAll(async () => {
 })
 afterAll(() => testApp.close())
 
-/** A device on which nobody is signed in. */
+/** Creates a client for a device with no signed-in user. */
 const device = (deviceId: string = randomUUID()) =>
   new Person(testApp.app.http, { accountId: '', postId: '', memberId: null, token: '', deviceId })
 
@@ -44,7 +44,7 @@ function somebody(phone = `198${String(made).padStart(8, '0')}`, born = 1940) {
   return { name: '罗阿妹', identityNumber: `${digits}${checkCharacter(digits)}`, phone }
 }
 
-/** What was sent to this telephone, once everything that waited is done. */
+/** Runs pending jobs and returns the text messages sent to this phone. */
 async function messagesTo(phone: string): Promise<string[]> {
   await testApp.catchUp()
   for (const job of ['ratings.sendLinks', 'ratings.tellAnswer']) await runQueuedJobs(testApp.app, job)
@@ -57,7 +57,7 @@ async function atCounter({ person, organisationId }: Desk, applicant = somebody(
   return person.call(openCase, { params: { organisationId, caseId: randomUUID() }, body: { ...body, answers: { person: applicant } } })
 }
 
-/** Somebody gets a card at the counter, and the link on their phone. */
+/** Issues a senior card at the counter and returns the applicant's rating link. */
 async function served(desk = clerk) {
   const applicant = somebody()
   const { id, number } = await atCounter(desk, applicant)
@@ -72,7 +72,7 @@ async function orderAt({ person, organisationId }: Desk) {
   return person.call(getCase, { params: { organisationId, caseId: row?.id ?? '' } })
 }
 
-/** This month, as it reads on the day on which it is published. */
+/** Returns this month's statistics as they appear on their publication day. */
 async function numbers({ person, organisationId }: Desk) {
   await testApp.catchUp()
   const asked = { params: { organisationId }, query: { month: today.slice(0, 7) } }
@@ -86,7 +86,7 @@ async function numbers({ person, organisationId }: Desk) {
 }
 
 describe('a rating', () => {
-  test('is given once, by the link and not by the receipt, and the link is not kept', async () => {
+  test("can be given once, with the link's secret but not the receipt's, and the secret is not stored", async () => {
     const { id, link, rate, read, phone } = await served()
     const body = { level: 'GOOD' as const, reasons: ['MANNER' as const] }
     expect(await device().refusal(putRating, { ...link, secret: receiptSecret, body })).toMatchObject({ code: 'NOT_FOUND' })
@@ -101,7 +101,7 @@ describe('a rating', () => {
     expect(await messagesTo(phone)).toHaveLength(1)
   })
 
-  test('is not given on a device of the office, also after signing out, nor on one that does not say which it is', async () => {
+  test('is rejected on a staff device, even after sign-out, and on a device without an id', async () => {
     const { link, read } = await served()
     const gone = await deskAt(testApp, '已下班', town)
     await testApp.inside((ctx) =>
@@ -115,7 +115,7 @@ describe('a rating', () => {
     expect(await read()).toMatchObject({ state: 'OPEN' })
   })
 
-  test('is not asked of a clerk who gave a number of the office, of whoever has no phone, or for what was withdrawn or is open', async () => {
+  test('link is not sent to a staff phone, without a phone, or for a withdrawn or open case', async () => {
     const { sealed } = await testApp.inside((ctx) =>
       ctx.get(sql<{ sealed: Buffer }>`select phone_sealed as sealed from platform.account where id = ${colleague.person.accountId}`),
     )
@@ -128,7 +128,7 @@ describe('a rating', () => {
     expect(testApp.messages.slice(before)).toEqual([])
   })
 
-  test('is given on the applicant’s own phone, by nobody else, and no record says by whom', async () => {
+  test('in the app is accepted only from the applicant, and events and audit rows do not name them', async () => {
     const [resident, neighbour] = [
       await testApp.signIn('MEMBER', '甲村党支部', { name: '李阿香' }),
       await testApp.signIn('MEMBER', '甲村党支部'),
@@ -147,7 +147,7 @@ describe('a rating', () => {
 })
 
 describe('a bad review', () => {
-  test('waits for a colleague, who learns nothing of who it was, and the answer comes back by the link', async () => {
+  test('goes anonymously to a colleague of the handler, and the rater reads the answer through the link', async () => {
     const { rate, read, name, phone, number, id } = await served()
     const { order } = await rate({ level: 'BAD', reasons: ['SPEED'], words: '等了两个小时' })
     expect(order).toMatchObject({ office: '金水河镇便民服务中心', due: nextWorkingDay(today, '532530'), answer: null })
@@ -166,7 +166,7 @@ describe('a bad review', () => {
     expect(await messagesTo(phone)).toHaveLength(2)
   })
 
-  test('names the rater who agreed to be rung, and goes one level up where the only clerk had a hand in it', async () => {
+  test('names a rater who agreed to a call, and is escalated if the only clerk handled the case', async () => {
     const { rate, phone, number } = await served(lone)
     await rate({ level: 'VERY_BAD', mayRing: true })
     expect((await lone.waiting()).join()).not.toContain('差评')
@@ -179,15 +179,15 @@ describe('a bad review', () => {
   })
 })
 
-describe('the numbers', () => {
-  test('hide fewer than five, and never count silence as praise', async () => {
+describe('statistics', () => {
+  test('hide groups of fewer than five ratings and do not count unrated cases as satisfied', async () => {
     expect((await numbers(clerk)).all).toMatchObject({ closed: 6, given: null })
     for (const level of ['FAIR', 'GOOD'] as const) await (await served()).rate({ level, reasons: ['MANNER'] })
     const { all, below, trail } = await numbers(centre)
     expect(trail.map(({ name }) => name)).toEqual(['金平县人民政府'])
     expect(all).toMatchObject({ closed: 9, excluded: 0, given: { rated: 6, satisfied: 4, levels: { GOOD: 2, BAD: 1, VERY_BAD: 1 } } })
     expect(all.given?.reasons).toMatchObject({ MANNER: { good: 3, bad: 0 }, SPEED: { good: 0, bad: 1 } })
-    // The first has five, and would tell how the one of the second rated.
+    // The first township has five ratings, but showing them would reveal the second township's single rating by subtraction.
     expect(below).toMatchObject([
       { closed: 8, given: null },
       { closed: 1, given: null },
@@ -197,7 +197,7 @@ describe('the numbers', () => {
     expect(await clerk.person.refusal(countRatings, beyond)).toMatchObject({ code: 'NOT_FOUND' })
   })
 
-  test('leave out, visibly, what the county has upheld an appeal against', async () => {
+  test('exclude a rating after a successful appeal and show the number excluded', async () => {
     const { rate, read } = await served()
     await rate({ level: 'VERY_BAD', reasons: ['PAPERS'] })
     const { id } = await orderAt(colleague)
@@ -215,7 +215,7 @@ describe('the numbers', () => {
 describe('savings', () => {
   const params = { organisationId: agencyId(county) }
 
-  /** The figure of the county in a month, and its cases read three at a time. */
+  /** Returns the county's monthly savings and its cases, read in pages of three. */
   async function estimate(month: string) {
     await testApp.catchUp()
     const counted = await government.person.call(countSavings, { params, query: { month } })
@@ -234,7 +234,7 @@ describe('savings', () => {
     return { ...counted, lines }
   }
 
-  test('are the sum of the cases that were done, and what a county lays down changes no day before it', async () => {
+  test("equal the sum over completed cases, and a county's override does not change earlier days", async () => {
     await clerk.take((await atCounter(clerk, somebody('', 2000))).id, 'refuse', { reason: '未满60岁' })
     const before = await estimate(today.slice(0, 7))
     expect(before.costs).toMatchObject([{ cost: { fare: 3000, time: 4000, source: null }, cases: 10, trips: 10, fen: 70_000 }])
@@ -269,7 +269,7 @@ describe('savings', () => {
   })
 })
 
-test('one thing in life is rated as a whole and saves by its parts; the bureau that is itself faulted appeals one level up', async () => {
+test('a life event is rated once and its savings come from its parts; a rated bureau appeals to the next level', async () => {
   const officer = await deskAt(testApp, '段卫健', county, 'HEALTH')
   const head = await deskAt(testApp, '孙局长', county, 'HEALTH', 'AGENCY_HEAD')
   const resident = await testApp.signIn('MEMBER', '甲村党支部', { name: '白阿妹' })
@@ -304,7 +304,7 @@ test('one thing in life is rated as a whole and saves by its parts; the bureau t
   ])
 })
 
-test('after its time a link rates nothing and is forgotten, unless it follows a bad review', async () => {
+test('an expired link is rejected and purged, unless it tracks a bad review', async () => {
   const [silent, angry] = [await served(), await served()]
   await angry.rate({ level: 'BAD' })
   setClock(new Date(`${addDays(today, 32)}T10:00+08:00`))

@@ -6,7 +6,9 @@ import { hashOfSecret, rate, show } from './rate.ts'
 import { countSaved, listSaved, savingsOf } from './savings.ts'
 import { seeing } from './served.ts'
 
-/** The case of this link. The secret of a receipt is another: whoever printed it has seen it. */
+/**
+ * Finds the case of a rating link. The link has its own secret, because the clerk who printed the receipt has seen the receipt's secret.
+ */
 const findByLink = (ctx: Context, { params: { caseId } }: { params: { caseId: string } }, secret: string) =>
   seeing(ctx, caseId, async (part) => {
     const found = await part.find(sql<{ id: string }>`
@@ -15,7 +17,7 @@ const findByLink = (ctx: Context, { params: { caseId } }: { params: { caseId: st
     return found?.id
   })
 
-/** @throws DomainError NOT_FOUND unless the caller applied for it */
+/** Runs `work` anonymously on the caller's case. @throws DomainError NOT_FOUND unless the caller is its applicant */
 async function inOwnCase<T>(ctx: Context, caseId: string, work: (part: Context) => Promise<T>): Promise<T> {
   await ctx.get(sql`select from cases.case where id = ${caseId} and applicant_id = ${ctx.account.personId}`)
   return seeing(ctx, caseId, work)

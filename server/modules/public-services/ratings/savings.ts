@@ -1,6 +1,6 @@
 /**
- * Σ max(0, trips before − trips now) × (fare + time), over the cases that are done. Counters hold cases and trips by the version of the rule that held on the
- * case's last day in its county; money is multiplied when somebody looks.
+ * Estimated savings: Σ max(0, trips before − trips now) × (fare + time) over completed cases. Counters store cases and trips by the rule
+ * version in force in the county on the closing day. Money is calculated on read.
  */
 import { placesWithin } from '#modules/directory/agencies'
 import { isCountedFor, isDepartment } from '#modules/core/cases'
@@ -16,7 +16,7 @@ type Saving = ReturnsOf<typeof listSavings>['items'][number]
 
 const ruleId = 'SAVING-TRIP'
 
-/** `savings.cases.<version>` and `savings.trips.<version>`. */
+/** Defines the counters `savings.cases.<version>` and `savings.trips.<version>`. */
 export const ofSavings: Counted = {
   span: 'month',
   rows: (among, since) => sql`
@@ -30,7 +30,9 @@ export const ofSavings: Counted = {
     cross join lateral (values ('cases', g.cases), ('trips', g.trips)) m(name, value)`,
 }
 
-/** @throws Error for a version that nobody knows: wordings are never taken away */
+/**
+ * Returns the trip cost of a rule version in 分. @throws Error for an unknown version, which is a bug because versions are never deleted
+ */
 function costOf(version: string): Saving['cost'] {
   const wording = wordingOf(ruleId, version)
   if (wording === undefined) throw new Error(`${ruleId} has no version ${version}`)
@@ -46,7 +48,7 @@ const costsIn = (numbers: Readonly<Record<string, number>>): Numbers['costs'] =>
     return [{ cost, cases, trips, fen: trips * (cost.fare + cost.time) }]
   })
 
-/** A month of a county is read in one go; that of a prefecture is not. */
+/** Checks whether an agency's cases can be listed. A month of a county is small enough; a month of a prefecture is not. */
 const opens = ({ kind, county }: Place): boolean => kind !== 'GOVERNMENT' || !county.endsWith('00')
 
 export async function countSaved(ctx: Context, node: Node, asked: Asked): Promise<Numbers> {
@@ -61,7 +63,7 @@ export async function countSaved(ctx: Context, node: Node, asked: Asked): Promis
   return { month, trail, all: figures(place), costs: costsIn(numbers(place)), below: below.map(figures).filter(({ cases }) => cases > 0) }
 }
 
-/** The lines of these cases `k`, the latest first. They are reckoned from the row of each, not from the counters. */
+/** Lists the savings of the cases `k` that match `which`, newest first. They are calculated from the case rows, not from the counters. */
 export async function savingsOf(ctx: Context, which: RawBuilder<unknown>, limit: number): Promise<Saving[]> {
   const rows = await ctx.query(sql<Omit<Saving, 'words' | 'cost' | 'fen'> & { county: string; procedure: string; version: number }>`
     select id, number, county, procedure, version, closed_on, trips_before as before, trips_now as now from cases.case k
@@ -73,7 +75,10 @@ export async function savingsOf(ctx: Context, which: RawBuilder<unknown>, limit:
   })
 }
 
-/** A department reads the sums of its government, and of their cases those that it had a hand in. @throws DomainError INVALID above the counties, NOT_FOUND */
+/**
+ * Lists one month's savings per case. A department sees its government's totals, but only the cases that it handled.
+ * @throws DomainError INVALID above county level, NOT_FOUND
+ */
 export async function listSaved(
   ctx: Context,
   node: Node,

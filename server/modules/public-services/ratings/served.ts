@@ -1,4 +1,4 @@
-/** A case that can be rated: until when, whose it is, and who had a hand in it. */
+/** Determines whether a case can be rated, until when, by which applicant, and which staff handled it. */
 import { findPlaces } from '#modules/directory/agencies'
 import { itsKind, readCaseDetail, type CaseDetail } from '#modules/core/cases'
 import { type Context, isOneOf, type Node, type RawBuilder, type Services, sql } from '#platform'
@@ -9,21 +9,21 @@ export type Keys = Pick<Services, 'secrets'>
 
 /** Kinds of cases that are public services. */
 export const ratedKinds = ['service', 'life', 'disability-subsidy', 'senior-card']
-/** Their ends at which nothing was decided. */
+/** End states in which no decision was made. */
 export const undecided = ['WITHDRAWN', 'STOPPED']
 
-/** SQL: is the case `k` rated? A part of a life event is not: the whole is. */
+/** SQL condition: case `k` can be rated. A life event is rated once, not part by part. */
 export const isRated = sql<boolean>`(k.closed_on is not null and k.about_id is null
   and ${itsKind} = any(${ratedKinds}::text[]) and k.state <> all(${undecided}::text[]))`
 
-/** The work sees this one record, and what it does is nobody's: no event and no audit row says who rated. */
+/** Runs `work` anonymously with access to only this record, so that no event or audit row names the rater. */
 export const seeing = <T>(ctx: Context, record: string, work: (part: Context) => Promise<T>): Promise<T> =>
   ctx.as({ account: null, post: null, purpose: null, language: ctx.caller.language, record }, work)
 
 export const readCase = (ctx: Context, keys: Keys, id: string): Promise<CaseDetail> =>
   seeing(ctx, id, (part) => readCaseDetail(part, keys, sql`k.id = ${id}`))
 
-/** The last day on which any case that ended in this month may be rated, whatever its county has laid down. @param month YYYY-MM */
+/** Returns the last rating day for all cases closed in a month. A county's override cannot extend it. @param month YYYY-MM */
 export const lastDayOf = (month: string): string =>
   addDays(addMonths(`${month}-01`, 1), timeOf('RATE-TIMES.rate', { ...nationalDefault, on: `${month}-01` }).n - 1)
 
@@ -32,13 +32,13 @@ export interface Served {
   /** The last day on which it may be rated. */
   lastDay: string
   applicant: Person | undefined
-  /** Those that had a hand in it or in its parts, the one that received it first. */
+  /** The offices that handled the case or its parts. The receiving office comes first. */
   offices: Node[]
-  /** Accounts that took a step for one of them. */
+  /** The accounts that took a step for one of these offices. */
   handlers: string[]
 }
 
-/** @returns undefined where it is not rated, or was erased */
+/** Loads the facts needed to rate a case. @returns undefined if the case cannot be rated or was erased */
 export async function findServed(ctx: Context, keys: Keys, whole: CaseDetail): Promise<Served | undefined> {
   const { county, id, closedOn, receivedBy, life } = whole
   const rated = await ctx.find(sql`select from cases.case k where k.county = ${county} and k.id = ${id} and ${isRated}`)
@@ -62,7 +62,7 @@ export async function findServed(ctx: Context, keys: Keys, whole: CaseDetail): P
   }
 }
 
-/** Is one of these accounts `a` of somebody who handled it, or has held a post at one of its offices since it was opened? */
+/** Checks whether an account `a` that matches `which` handled the case, or has held a post at one of its offices since it was opened. */
 async function isStaff(ctx: Context, { whole, offices, handlers }: Served, which: RawBuilder<unknown>): Promise<boolean> {
   const posts = await ctx.query(sql<{ accountId: string }>`
     select distinct account_id from platform.post
@@ -71,7 +71,10 @@ async function isStaff(ctx: Context, { whole, offices, handlers }: Served, which
   return (await ctx.find(sql`select from platform.account a where ${which} and ${isOneOf({ accounts })} limit 1`)) !== undefined
 }
 
-/** Sessions that have ended count too: to sign out and turn the screen round changes nothing. A device that does not say which it is may be any. */
+/**
+ * Checks whether staff have used this device. Ended sessions count, so a clerk cannot sign out and hand the device to the applicant. A
+ * device without an id counts as a staff device.
+ */
 export const isStaffDevice = async (ctx: Context, served: Served, deviceId: string): Promise<boolean> =>
   deviceId === '' || isStaff(ctx, served, sql`a.id in (select account_id from platform.session where device_id = ${deviceId})`)
 

@@ -1,4 +1,4 @@
-/** Satisfaction and the response rate. A rating counts where and when its case does: at the place that received it, in the month in which it ended. */
+/** Satisfaction and response rates. A rating counts for the agency that received the case, in the month the case closed. */
 import { monthOf } from '#modules/core/cases'
 import type { ReturnsOf } from '#contract/operation'
 import { type countRatings, isBad, ratingLevels, ratingReasons } from '#contract/public-services/ratings'
@@ -10,7 +10,7 @@ import { isRated, lastDayOf } from './served.ts'
 type Numbers = ReturnsOf<typeof countRatings>
 type Given = NonNullable<Numbers['all']['given']>
 
-/** `ratings.closed`, `ratings.excluded`, `ratings.<level>`, `ratings.good.<reason>` and `ratings.bad.<reason>`. */
+/** Defines the counters `ratings.closed`, `ratings.excluded`, `ratings.<level>`, `ratings.good.<reason>` and `ratings.bad.<reason>`. */
 export const ofRatings: Counted = {
   span: 'month',
   rows: (among, since) => sql`
@@ -37,7 +37,10 @@ function givenIn(numbers: Readonly<Record<string, number>>): Given {
   }
 }
 
-/** Numbers that can still move would tell each new rating by the difference. A whole day lies between, in which the counters catch up. */
+/**
+ * Returns the publication day of a month's statistics. It is after rating has closed, because changing totals would reveal each new rating.
+ * One extra day lets the counters catch up.
+ */
 const publishedOn = (month: string): string => addDays(lastDayOf(month), 2)
 
 function lastPublished(today: string): string {
@@ -54,10 +57,10 @@ export async function count(ctx: Context, node: Node, asked: Asked): Promise<Num
   const numbers = await numbersOf(ctx, [...line, ...around], month)
   const closed = (each: Place) => numbers(each)['ratings.closed'] ?? 0
   const excluded = (each: Place) => numbers(each)['ratings.excluded'] ?? 0
-  // With those that are excluded: an appeal that is upheld later uncovers no place that was hidden.
+  // Count excluded ratings too, so that a later successful appeal does not reveal a hidden agency.
   const rated = (each: Place) => givenIn(numbers(each)).rated + excluded(each)
   const below = ({ id }: Place) => around.filter((each) => each.parentId === id && closed(each) > 0)
-  // From the province down, so that it is the same for every reader.
+  // Decide from the province downwards, so that the same agencies are hidden for every reader.
   const hidden = new Set([line[0] ?? place].flatMap((top) => (mayShow(rated(top)) ? [] : [top.id])))
   for (const above of line) {
     const cells = below(above).map((each) => ({ id: each.id, count: rated(each) }))

@@ -1,4 +1,7 @@
-/** However somebody comes to a report (from above, by a whistle, by having looked once), the accused neither read it nor learn who sent it. */
+/**
+ * Tests that an accused person can neither read a report nor identify its sender: as a superior, through a whistle (吹哨报到), or through
+ * earlier access.
+ */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { agencyId } from '#modules/directory/agencies'
@@ -47,7 +50,7 @@ const note = { note: '看过了' }
 const at = ({ organisationId }: Desk, caseId: string) => ({ params: { organisationId, caseId } })
 const send = (what: string, more: Parameters<typeof report>[1] = {}) => report(testApp.stranger, { what, ...more })
 
-/** By either door, and in the list. @param where the office in whose name they ask */
+/** Returns whether the user sees the report in the report API, the case API and the list. @param where the office named in the request */
 async function reads({ person }: Desk, caseId: string, where: Desk): Promise<boolean[]> {
   const { items } = await person.call(office.listReports, { params: { organisationId: where.organisationId }, query: { view: 'all' } })
   const answers = [await person.ask(office.getReport, at(where, caseId)), await person.ask(cases.getCase, at(where, caseId))]
@@ -64,7 +67,7 @@ async function assigned(what: string, to = 'URBAN') {
 const blow = async (number: string, unit: Desk) =>
   secretary.open('whistle', { what: '清了又堆', kind: 'HARD', unit: await chosen(testApp, unit.organisationId), report: number })
 
-test('a party superior reads no report by looking down', async () => {
+test('a superior party organisation cannot read the reports of its subordinates', async () => {
   const { id } = await assigned('垃圾没人收', 'VILLAGE')
   expect(await reads(secretary, id, secretary)).toEqual([true, true, true])
   expect(await reads(superior, id, secretary)).toEqual([false, false, false])
@@ -72,9 +75,9 @@ test('a party superior reads no report by looking down', async () => {
 
 test.each([
   ['plainly', '王伟殴打我父亲'],
-  ['with blanks', '王 伟殴打我父亲'],
+  ['with spaces', '王 伟殴打我父亲'],
   ['only at its end', `我父亲被殴打。${'那天他去要个说法。'.repeat(30)}动手的是王伟`],
-])('whom it names %s reads it only once a colleague has found that it accuses nobody', async (_how, what) => {
+])('an officer named in a report %s can read it only after a colleague confirms that it is no accusation', async (_how, what) => {
   const { id } = await send(what)
   const isPublic = async () => (await testApp.stranger.call(contract.listPublicReports, { query: { area: city } })).items[0]?.id === id
   expect([...(await reads(head, id, head)), await isPublic()]).toEqual([false, false, false, false])
@@ -82,7 +85,7 @@ test.each([
   expect([...(await reads(head, id, head)), await isPublic()]).toEqual([true, true, true, true])
 })
 
-test('a whistle does not hand it to the accused at a co-building unit', async () => {
+test('a whistle does not give access to an accused officer of a co-building unit', async () => {
   const until = addDays(dayOf(new Date()), 20)
   const served = await chosen(testApp, secretary.organisationId)
   await secretary.take(await estate.open('co-building', { contact: '物业', community: served, terms: '出水电工', until }), 'agree')
@@ -91,7 +94,7 @@ test('a whistle does not hand it to the accused at a co-building unit', async ()
   expect([await opens(estate, about.id), await opens(estate, other.id)]).toEqual([false, true])
 })
 
-test('what she says later accuses nobody before the unit, and whom it may name does not read it', async () => {
+test('a follow-up with an accusation is rejected, and one that may name an officer is hidden from that officer', async () => {
   const mine = await assigned('水沟堵了', 'WATER')
   await water.take(mine.id, 'fix', note)
   await expect(mine.say({ step: 'reopen', note: '城管队长收了他家红包' })).rejects.toThrow('只有纪委监委看得到')
@@ -100,14 +103,14 @@ test('what she says later accuses nobody before the unit, and whom it may name d
   expect([await knows(water), await knows(centre)]).toEqual([false, true])
 })
 
-test('her own name hides nobody else’s, and accuses nobody; a number is no name', async () => {
+test("the reporter's name does not mask an officer's name and is no accusation; a numeric account name is ignored", async () => {
   await deskAt(testApp, '12345', city, 'ANY')
   const isComplaint = async (what: string, name: string) =>
     (await (await send(what, { reporter: { name } })).follow()).category === 'PERSON'
   expect([await isComplaint('起晓燕收了我的钱', '晓燕'), await isComplaint('垃圾没人收。起晓燕', '起晓燕')]).toEqual([true, false])
 })
 
-test('who complained is never opened after it has gone to the centre, where it goes once', async () => {
+test('a complaint can be passed to the centre only once, and its sender cannot be revealed there', async () => {
   const mine = await send('起晓燕和王伟受贿，所以井盖一直不换', { reporter: { name: '金丝雀' } })
   await discipline.take(mine.id, 'toCentre', { thing: '井盖坏了' })
   const { id } = await mine.follow()
@@ -116,7 +119,7 @@ test('who complained is never opened after it has gone to the centre, where it g
   expect(await discipline.refused((await mine.follow()).id, 'toCentre', { thing: '井盖坏了' })).toContain('不能再转')
 })
 
-test('looking on ends with the whistle and with the place, and a ruling lets nobody into what is over', async () => {
+test('read access ends when the whistle ends or the report is relocated, and a ruling gives no access to a fixed report', async () => {
   const recalled = await assigned('楼下乱倒')
   const whistle = await blow(recalled.number, water)
   await centre.take(recalled.id, 'recall', note)
@@ -137,7 +140,7 @@ test('looking on ends with the whistle and with the place, and a ruling lets nob
   expect(await opens(housing, done.id)).toBe(false)
 })
 
-test('news of a whistle is no second assignment for the unit’s own system', async () => {
+test('a whistle does not send a second assignment webhook to the unit', async () => {
   const { person, organisationId } = await deskAt(testApp, '李春华', city, 'URBAN', 'AGENCY_HEAD')
   const body = { name: '城管系统', kind: 'DEPARTMENT', webhook: nowhere } as const
   await person.call(putPartner, { params: { agencyId: organisationId, partnerId: randomUUID() }, body })

@@ -1,4 +1,4 @@
-/** Whom a report speaks of, so that nobody reads what is said against them. Source: 信访工作条例 30. */
+/** Detects the people that a report mentions, so that officials cannot read accusations against themselves. Source: 信访工作条例 30. */
 import { agencyId, isStaffed, type Office, officesFor } from '#modules/directory/agencies'
 import { leadsPlace, namesAnybody } from '#modules/core/cases'
 import { type Context, sql, validationError } from '#platform'
@@ -7,15 +7,19 @@ import { blames, isAboutPerson, mayBeAboutPerson } from '#procedures/reports'
 import { asChosen, isHeld, townshipOf } from './places.ts'
 
 interface Judged {
-  /** It accuses beyond doubt, or names somebody who reads every report: only the discipline office may have it. */
+  /** The text is clearly an accusation, or names a person who can read all reports. Only the discipline office may receive it. */
   isComplaint: boolean
-  /** It names somebody at an office that could be given it. */
+  /** The text names a person at an office that could be assigned the report. */
   names: boolean
-  /** It may accuse somebody: a person at the centre judges before any unit reads it. */
+  /** The text may be an accusation. Staff at the centre must review it before any unit reads it. */
   mentions: boolean
 }
 
-/** @param area village, community or township @param signed the reporter's own name, which accuses nobody */
+/**
+ * Screens a text for accusations and officials' names.
+ * @param area the code of a village, community or township
+ * @param signed the reporter's own name, which is ignored
+ */
 export async function judge(ctx: Context, area: string, words: string, signed = ''): Promise<Judged> {
   const [centre] = await officesFor(ctx, area, [{ matter: 'ANY', level: 'COUNTY' }])
   const places = [area, townshipOf(area), ...[6, 4, 2].map((digits) => area.slice(0, digits).padEnd(12, '0'))]
@@ -34,12 +38,13 @@ export async function judge(ctx: Context, area: string, words: string, signed = 
   }
 }
 
-/** All that was typed in these answers. */
+/** Joins the free-text answers of a report. */
 export const typedIn = ({ what, address, called }: Answers): string =>
   [what, address, called].filter((part) => typeof part === 'string').join(' ')
 
 /**
- * The nearest discipline office at which nobody works whom the complaint names, and the next such one; offices with staff come first. Nobody can lay down another.
+ * Chooses the nearest discipline office whose staff the complaint does not name, and the next such office above it. Staffed offices are
+ * preferred. Local rules cannot override the choice.
  * @throws DomainError NO_OFFICE when the complaint is about every discipline office of an installation below the province
  */
 export async function disciplineFor(ctx: Context, area: string, answers: Answers): Promise<Answers> {

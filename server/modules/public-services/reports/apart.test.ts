@@ -1,4 +1,7 @@
-/** Who is kept from what: the accused from the accusation, offices that only look on, and several reporters of one thing from each other. */
+/**
+ * Tests isolation: of the accused from the accusation, of read-only offices from later details, and of reporters of one issue from each
+ * other.
+ */
 import { randomUUID } from 'node:crypto'
 import sharp from 'sharp'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -42,7 +45,7 @@ async function joinedTo({ number: original }: { number: string }, what: string) 
   return second
 }
 
-test('what speaks of an official reaches no unit before somebody has read it, and a manhole stays a manhole', async () => {
+test('a report that mentions an official needs review before assignment, but an ordinary issue does not become a complaint', async () => {
   for (const what of ['井盖没了，跟物业主任说了也不作为', '罗有才天天不来', '王伟小区有垃圾']) {
     const { id, follow } = await send(what)
     expect((await read(centre, id)).row, what).toMatchObject({ mentions: true, proposed: null })
@@ -59,7 +62,7 @@ test('what speaks of an official reaches no unit before somebody has read it, an
   await mine.say({ step: 'reopen', note: '垃圾还在，物业主任不作为' })
 })
 
-test('a complaint that is about a thing comes back in the words of the discipline office', async () => {
+test("a complaint about an ordinary issue returns as a report with only the discipline office's text", async () => {
   const mine = await send('有人违纪，井盖都不换')
   await discipline.take(mine.id, 'toCentre', { thing: '井盖坏了' })
   const { id, category } = await mine.follow()
@@ -67,14 +70,14 @@ test('a complaint that is about a thing comes back in the words of the disciplin
   expect(JSON.stringify(await read(centre, id))).not.toContain('违纪')
 })
 
-test('in another county it is judged anew', async () => {
+test('a report is screened again when it moves to another county', async () => {
   await deskAt(testApp, '段永平', '532530000000', undefined, 'AGENCY_HEAD')
   const mine = await send('段永平家门口乱搭')
   await centre.take(mine.id, 'relocate', { station: await chosen(testApp, agencyId(village)) })
   expect((await mine.follow()).category).toBe('PERSON')
 })
 
-test('a unit that had it reads nothing that she says later, nor that it became a complaint; who was joined to it goes on', async () => {
+test('a former unit sees neither follow-ups nor the conversion to a complaint, and a merged report continues separately', async () => {
   const mine = await send('乱搭')
   await centre.take(mine.id, 'dispatch', { ...rubbish, to: 'HOUSING' })
   const second = await joinedTo(mine, '第二个人的话')
@@ -89,7 +92,7 @@ test('a unit that had it reads nothing that she says later, nor that it became a
   expect(await second.follow()).toMatchObject({ what: '第二个人的话', joined: false, isOpen: true })
 })
 
-test('whoever reports himself first reads nothing of the neighbour, and does not confirm over her', async () => {
+test('the first reporter cannot read the follow-ups of a merged report or override its objection', async () => {
   const his = await send('我家楼顶')
   const hers = await joinedTo(his, '隔壁楼顶')
   await centre.take(his.id, 'dispatch', rubbish)
@@ -106,7 +109,7 @@ test('whoever reports himself first reads nothing of the neighbour, and does not
   expect(await testApp.inside((ctx) => ctx.query(sql`select from platform.file where id = ${fileId}`))).toEqual([])
 })
 
-test('what was joined wrongly is taken apart by whoever reported it, once however often she presses', async () => {
+test('a reporter can split off a wrongly merged report, and repeating the request changes nothing', async () => {
   const first = await send('东头的垃圾')
   const second = await joinedTo(first, '西头的垃圾')
   await second.say({ step: 'apart' })
@@ -116,7 +119,7 @@ test('what was joined wrongly is taken apart by whoever reported it, once howeve
   expect([(await first.follow()).others, (await read(centre, own.id)).row.state]).toEqual([0, 'NEW'])
 })
 
-test('what she has said since goes with her, whether she leaves or the other report does; who stays has the last word', async () => {
+test('follow-ups move with their author when reports are split or relocated, and the remaining reporter can confirm', async () => {
   for (const leaves of ['she', 'it']) {
     const his = await send('东头')
     const hers = await joinedTo(his, '西头')
@@ -139,7 +142,7 @@ test('what she has said since goes with her, whether she leaves or the other rep
   expect((await other.follow()).steps).toContain('confirm')
 })
 
-test('withdrawing while the centre joins it to another is never told that nothing is there', async () => {
+test('a withdrawal during a concurrent merge never returns 404', async () => {
   const { number: original } = await send('原来的')
   for (let n = 0; n < 4; n += 1) {
     const mine = await send('重复的')
@@ -151,7 +154,7 @@ test('withdrawing while the centre joins it to another is never told that nothin
   }
 })
 
-test('who reported is not opened once it is erased, and erasing leaves a worker’s photo to his other reports', async () => {
+test("an erased reporter cannot be revealed, and erasure keeps a worker's photo in their other reports", async () => {
   const [mine, other] = [await send('垃圾', { reporter: { name: '金丝雀' } }), await send('垃圾')]
   const fileId = randomUUID()
   const { name, mediaType } = await urban.person.call(putFile, {
@@ -172,7 +175,7 @@ test('who reported is not opened once it is erased, and erasing leaves a worker�
   )
 })
 
-test('a grid draws nothing of another county to itself, and no spot outside a community is shown in it', async () => {
+test('a grid cannot claim locations in another county, and coordinates outside a community are not published', async () => {
   const spot = [101.52137, 25.05311] as const
   const placed = async () => (await testApp.stranger.call(contract.getSurroundings, { body: { spot } })).area?.name
   await drawGrid(testApp)
@@ -190,7 +193,7 @@ test('a grid draws nothing of another county to itself, and no spot outside a co
   ])
 })
 
-test('a village is named from its sixth report on, and none appears the moment it is sent', async () => {
+test('a village is named publicly from its sixth report, and its reports appear only after assignment', async () => {
   const area = '532301102203'
   const shown = async () =>
     (await testApp.stranger.call(contract.listPublicReports, { query: { area } })).items.map(({ areaName }) => areaName)
@@ -202,7 +205,7 @@ test('a village is named from its sixth report on, and none appears the moment i
   expect((await shown()).map((name) => name === '东瓜镇')).toEqual([false, true, true, true, true, true])
 })
 
-test('a message holds nothing that its sender chose, its link opens the report, and all who joined get one', async () => {
+test('an SMS contains no text chosen by the sender, its link opens the report, and all who joined receive one', async () => {
   const token = { params: { tokenId: randomUUID() }, secret: 'TEL-13800138000-REFUND-500' }
   await testApp.stranger.call(contract.putReport, asReport({ reporter: { phone: '19800000009' } }, token))
   await expect.poll(() => testApp.messages).toHaveLength(1)
@@ -218,7 +221,7 @@ test('a message holds nothing that its sender chose, its link opens the report, 
     .toBeGreaterThanOrEqual(404)
 })
 
-test('one voice note, no huge picture, and the same photos again are one report', async () => {
+test('a second voice note and a huge image are rejected, and identical photos and text give one report', async () => {
   const voice = () => sendFile(testApp.stranger, tone(8000))
   const spoken = await send('', { fileIds: [await voice()], helped: true })
   expect(await read(centre, spoken.id)).toMatchObject({ row: { source: 'HELPED' }, story: { before: [{ name: '录音' }] } })

@@ -1,4 +1,7 @@
-/** Given more reports than the line holds, and members beside them. How long members wait is measured by `npm run bench:reports`. */
+/**
+ * Tests overload: more reports than the request queue holds, alongside members' requests. `npm run bench:reports` measures members'
+ * latency.
+ */
 import { randomUUID } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
@@ -17,7 +20,9 @@ beforeAll(async () => {
 })
 afterAll(() => testApp.close())
 
-/** Whoever needs this table stands still. @returns `waiting` counts them, `pausing` reports that stand still of their own will */
+/**
+ * Locks a table. @returns `open` to unlock it, `waiting` to count blocked queries, and `pausing` to count requests that yield voluntarily
+ */
 async function lock(table: string, mode = 'access exclusive') {
   const pool = openPool(testApp.url, 'owner', 2)
   const held = await pool.connect()
@@ -33,7 +38,7 @@ async function lock(table: string, mode = 'access exclusive') {
   return { open, waiting: count(waiters), pausing: count(pausers) }
 }
 
-/** A report that would be refused as broken, if it were read. */
+/** Sends a malformed report. It gets 400 only if the server parses the body. */
 const unreadable = (remoteAddress: string, headers: Record<string, string> = {}) =>
   testApp.app.http.inject({
     method: 'PUT',
@@ -43,7 +48,7 @@ const unreadable = (remoteAddress: string, headers: Record<string, string> = {})
     payload: '{',
   })
 
-test('who finds the line full is asked to come back unread, and all who waited are served', async () => {
+test('a full queue returns 503 without parsing the body, and all queued requests succeed', async () => {
   const tokens = await lock('reports.token')
   const send = (count: number, more = {}) =>
     Array.from({ length: count }, () => testApp.stranger.ask(putReport, { ...asReport(), ...more }))
@@ -77,11 +82,11 @@ test('who finds the line full is asked to come back unread, and all who waited a
   expect(new Set((await Promise.all(sent)).map(({ status }) => status))).toEqual(new Set([200]))
 })
 
-/** Begins the stranger's request, and lets it go on once a member's has come and stands still. */
+/** Starts an anonymous request, and unblocks it once a member's request is running and blocked. */
 async function besideMember<T>(ask: () => Promise<T>, mode?: string) {
   const member = await testApp.signIn('MEMBER', '甲村党支部')
   const [reports, notifications] = [await lock('reports.report', mode), await lock('platform.notification')]
-  // So that nobody's patience ends.
+  // Fake timers prevent timeouts.
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
   onTestFinished(() => void vi.useRealTimers())
   const stranger = ask()
@@ -98,15 +103,15 @@ async function until(count: () => Promise<number>): Promise<void> {
 
 test.each([
   ['a report', () => testApp.stranger.ask(putReport, asReport())],
-  ['the question what is near', () => testApp.stranger.ask(getSurroundings, { body: { areaCode: community } })],
-])('%s pauses while a member is being answered, and goes on afterwards', async (_what, ask) => {
+  ['a query for nearby reports', () => testApp.stranger.ask(getSurroundings, { body: { areaCode: community } })],
+])("%s pauses while a member's request is running, and resumes afterwards", async (_what, ask) => {
   const { stranger, pausing, answerMember } = await besideMember(ask)
   await until(pausing)
   expect([(await answerMember()).status, (await stranger).status]).toEqual([200, 200])
 })
 
-// Was: it kept the report locked while it waited for the officer, who waited for the lock.
-test('“me too” does not pause once it holds the report', async () => {
+// If it paused with the row locked, the request would wait for an officer who waits for the lock.
+test('a “me too” request does not pause after it has locked the report', async () => {
   const { id, number } = await report(testApp.stranger)
   const { stranger, answerMember } = await besideMember(() => meToo(testApp.stranger, id), 'share')
   expect((await stranger).number).toBe(number)

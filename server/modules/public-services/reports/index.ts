@@ -1,4 +1,7 @@
-/** Reports 随手拍: what residents see and send, from the photo to their last word. Each is a case; this module knows its place, its unit and its tokens. */
+/**
+ * Residents' issue reports (随手拍), from submission to confirmation. Each is a case; this module adds its location, unit and tracking
+ * tokens.
+ */
 import { caseStepsHook } from '#modules/core/cases'
 import type { Module } from '#platform'
 import { forgetOld, forgetUnused, tellHolders } from './jobs.ts'

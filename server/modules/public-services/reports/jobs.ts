@@ -1,4 +1,4 @@
-/** A message at each step for whoever left a telephone, and forgetting what is no longer needed. */
+/** SMS updates for reporters who gave a phone number, and jobs that purge expired data. */
 import type { CaseDetail } from '#modules/core/cases'
 import { smsContent } from '#contract/administration/smsTemplates'
 import { addJob, rateLimit, type Context, DomainError, deleteFiles, type Job, type Services, sql, anonymousOwner } from '#platform'
@@ -6,11 +6,11 @@ import { stateOf } from '#procedures'
 import { linkSecret, type NewToken, openReporter } from './tokens.ts'
 
 const daySeconds = 86_400
-/** Nobody has proved that a telephone is theirs: whoever types another's cannot have it rung all day. */
+/** Daily limit per phone. Numbers are unverified, so it stops a user from spamming another person. */
 const mostADay = 20
 const atOnce = 200
 
-/** @param kind counted apart, so that whoever uses up one kind leaves the others */
+/** Queues an SMS unless the daily limit is reached. @param kind each kind has its own limit, so using up one does not block the others */
 async function sendMessage(
   ctx: Context,
   { secrets, outgoing }: Pick<Services, 'secrets' | 'outgoing'>,
@@ -27,7 +27,7 @@ async function sendMessage(
   await outgoing.write(ctx, 'reports', phone, content, daySeconds)
 }
 
-/** For whoever left a telephone. @param door by which the report came */
+/** Texts the tracking link if the reporter gave a phone number. @param door the operation or partner that submitted the report */
 export async function sendLink(
   ctx: Context,
   services: Services,
@@ -42,7 +42,10 @@ export async function sendLink(
     await sendMessage(ctx, services, door, reporter.phone, smsContent('REPORT_RECEIVED', { number: end }, { text, link }))
 }
 
-/** Nobody waits for messages. They hold no word that anybody typed, and of a complaint not even where it stands: others may read a telephone. */
+/**
+ * Queues SMS updates, so that the request does not wait for them. Other people may read the phone, so messages contain no user text, and no
+ * status for a complaint.
+ */
 export async function tellLater(ctx: Context, { id, number, defined, life }: CaseDetail, [first]: CaseDetail['rows']): Promise<void> {
   if (first === undefined) return
   const holders = await ctx.query(sql<{ id: string }>`
@@ -70,11 +73,11 @@ export const tellHolders = (services: Services): Job => ({
   },
 })
 
-/** After the end: longer than a repeat is linked. Source: 个人信息保护法 19. */
+/** Days after closing. Longer than the period in which repeated reports are linked. Source: 个人信息保护法 19. */
 const keptDays = 180
 const mostForgotten = 2000
 
-/** Every night at 03:20, Asia/Shanghai: who reported and the exact spot. */
+/** Purges old reporter identities and exact coordinates nightly at 03:20 Asia/Shanghai. */
 export const forgetOld: Job = {
   name: 'reports.forgetOld',
   cron: '20 19 * * *',
@@ -92,7 +95,7 @@ export const forgetOld: Job = {
   },
 }
 
-/** Every hour: files that were sent and that no report has taken. */
+/** Deletes anonymous uploads that no report uses. Runs hourly. */
 export const forgetUnused: Job = {
   name: 'reports.forgetUnused',
   cron: '40 * * * *',

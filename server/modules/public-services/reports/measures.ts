@@ -1,17 +1,20 @@
-/** Reports on the screen and on 今天: each is counted once, at the station of its village or the centre of its township, as `reports.<measure>`. */
+/**
+ * Report counters (`reports.<measure>`) for the big screen and the Today page (今天). Each report is counted once, at its village's station
+ * or its township's service centre.
+ */
 import { type ReportMeasure, reportMeasureNames } from '#contract/portal/measures'
 import { type Context, type Counted, type Event, type Node, type RawBuilder, sql } from '#platform'
 import { countedAs, isOfMonth } from './statistics.ts'
 import { seenFrom } from './places.ts'
 import { liesIn } from './row.ts'
 
-/** Neither depends on the time. */
+/** These two conditions do not depend on the current time. */
 const { received, repeated } = countedAs(new Date(0))
 
-/** SQL: has the time of `r` run out, by the mark on its case? A counter moves only with an event, so it cannot look at the clock. */
+/** SQL condition: the case of `r` is flagged as late. Counters change only on events, so they cannot use the clock. */
 const isMarked = sql`(select k.late from cases.case k where k.county = r.county and k.id = r.id)`
 
-/** SQL, of the row `r`. */
+/** The SQL condition on report `r` for each measure. */
 const conditions = (isPast: RawBuilder<unknown>): Record<ReportMeasure, RawBuilder<unknown>> => ({
   received,
   repeated,
@@ -22,7 +25,7 @@ const conditions = (isPast: RawBuilder<unknown>): Record<ReportMeasure, RawBuild
 const ofNow = ['open', 'late'] as const
 const ofMonth = ['received', 'repeated'] as const
 
-/** SQL: a row `m` for each of these measures that counts `r`. */
+/** Builds an SQL join with one row `m` for each of these measures that counts `r`. */
 const each = (names: readonly ReportMeasure[], isPast = isMarked) => sql`
   join lateral (values ${sql.join(names.map((name) => sql`(${sql.lit(`reports.${name}`)}, ${conditions(isPast)[name]})`))}) m(measure, holds) on m.holds`
 
@@ -47,7 +50,10 @@ export const measures: readonly Counted[] = [
   },
 ]
 
-/** Where the reports of these events are counted, and the day from which on. One whose place was corrected may have been anywhere in its county. */
+/**
+ * Lists the stations and start dates whose counters these events affect. A relocated report affects every station of its county, because
+ * its old location is unknown.
+ */
 export function countedAt(ctx: Context, events: readonly Pick<Event, 'subjectId' | 'data'>[]) {
   const ids = (some: typeof events) => sql`r.id = any(${some.map(({ subjectId }) => subjectId)}::uuid[])`
   return ctx.query(sql<{ county: string; organisationId: string; since: string }>`
@@ -58,7 +64,10 @@ export function countedAt(ctx: Context, events: readonly Pick<Event, 'subjectId'
     join agencies.agency g on g.area_code between r.first and r.last and ${isStation}`)
 }
 
-/** The numbers of a unit, township or community: those of its own list, which is no area's sum. Only what is open or of this month is read. */
+/**
+ * Counts the reports in the list of a unit, township or community, which differs from any area total. Reads only open reports and this
+ * month's.
+ */
 export async function countSeen(ctx: Context, node: Node): Promise<Record<string, number>> {
   const seen = sql`r.county = ${node.county} and ${await seenFrom(ctx, node)}`
   const part = (names: readonly ReportMeasure[], among: RawBuilder<unknown>) =>

@@ -1,4 +1,4 @@
-/** Where a report is, who answers there, and how much of its place is said in public. */
+/** Resolves a report's location, the offices responsible for it, and how precisely the location is published. */
 import {
   agencyId,
   assertServed,
@@ -46,9 +46,10 @@ async function assertServedPlace(ctx: Context, areaCode: string | undefined, spo
 }
 
 /**
- * What somebody chose from the list holds, also on a border and where a spot says otherwise; without it the grid around the spot says where it is.
- * @param within only grids of this area
- * @returns undefined where neither names a township or village @throws DomainError INVALID for a place outside the served area
+ * Resolves the area of a report. An area chosen from the list wins over the coordinates; otherwise the grid that contains them decides.
+ * @param within limits the search to the grids of this area
+ * @returns undefined if neither identifies a township or village
+ * @throws DomainError INVALID for a location outside the served area
  */
 export async function findArea(
   ctx: Context,
@@ -64,17 +65,20 @@ export async function findArea(
 
 /** With fewer reports a village is not named in public. */
 export const fewest = 5
-/** About 200 metres. */
+/** Public coordinates are rounded to about 200 metres. */
 const cellsInDegree = 500
 
-/** Where few live a spot is a house, and a village with few reports is a person: then the township alone is said. */
+/**
+ * Returns the location to publish. In a village, coordinates would identify a house, so they are omitted. For a village with few reports
+ * only the township is shown, because its name could identify the reporter.
+ */
 export async function shownPlace(
   ctx: Context,
   area: string,
   spot: Spot | null,
 ): Promise<{ shownArea: string; shownSpot: number[] | null }> {
   if (isCommunity(area)) {
-    // Only its grids say that a spot lies in the community: a photo may be from a village.
+    // Publish coordinates only inside a grid of the community, because the photo may have been taken in a village.
     const inside = spot !== null && (await findGrid(ctx, spot, area)) !== undefined
     return { shownArea: area, shownSpot: inside ? spot.map((n) => Math.round(n * cellsInDegree) / cellsInDegree) : null }
   }
@@ -86,7 +90,7 @@ export async function shownPlace(
 const isStaffed = async (ctx: Context, id: string): Promise<boolean> =>
   (await ctx.find(sql`select from platform.post p where p.node_id = ${id} and ${isHeld} limit 1`)) !== undefined
 
-/** SQL: is the post `p` still held? */
+/** SQL condition: post `p` has not ended. */
 export const isHeld = sql`(p.until_day is null or p.until_day >= platform.today())`
 
 export const usualOwnership = (area: string): string => (isCommunity(area) ? 'PUBLIC' : 'COLLECTIVE')
@@ -94,7 +98,8 @@ export const usualOwnership = (area: string): string => (isCommunity(area) ? 'PU
 export const asChosen = ({ id, name }: Pick<Office, 'id' | 'name'>): Chosen => ({ entryId: id, name, organisationId: id })
 
 /**
- * Where nobody holds a post at a village's station or a township's centre, its party organisation has it; failing that, and for a department, the next staffed office.
+ * Returns the office for a handling unit. An unstaffed village station or township centre falls back to the local party organisation. If
+ * there is none, or for a department, the next staffed office is used.
  * @throws DomainError NO_OFFICE
  */
 export async function officeOf(ctx: Context, area: string, unit: Unit): Promise<Pick<Office, 'id' | 'name'>> {
@@ -113,7 +118,7 @@ export async function officeOf(ctx: Context, area: string, unit: Unit): Promise<
   )
 }
 
-/** Is it the centre of its county, prefecture or province, or that government itself? */
+/** Checks whether an office is the intake centre (受理中心) or the government of its county, prefecture or province. */
 export async function isCentre(ctx: Context, { id, county, kind }: Pick<Node, 'id' | 'county' | 'kind'>): Promise<boolean> {
   if (kind === 'GOVERNMENT') return true
   const charge = sql`select from agencies.charge where area_code = ${`${county}000000`} and matter = 'ANY' and agency_id = ${id}`
@@ -121,8 +126,9 @@ export async function isCentre(ctx: Context, { id, county, kind }: Pick<Node, 'i
 }
 
 /**
- * SQL: which reports `r` of its county an office sees. The centre all; whoever leads a township or community what the centre has accepted there; every other
- * what it was given. In a village the words alone would tell who reported.
+ * Builds the SQL condition for the reports `r` that an office sees in its county. The centre sees all. The leading organisation of a
+ * township or community sees accepted reports in its area. Other offices see only their assignments; this includes villages, where the text
+ * alone would identify the reporter.
  */
 export async function seenFrom(ctx: Context, node: Pick<Node, 'id' | 'county' | 'kind'>): Promise<RawBuilder<unknown>> {
   if (await isCentre(ctx, node)) return sql`true`
@@ -134,16 +140,18 @@ export async function seenFrom(ctx: Context, node: Pick<Node, 'id' | 'county' | 
   return sql`${liesIn(sql`r.area_code`, area)} and (r.unit_id is not null or r.state = 'JOINT')`
 }
 
-/** A party superior has the numbers of those below, and never their reports. */
+/**
+ * Checks whether the caller may read an organisation's reports. A superior party organisation sees only the statistics of its subordinates.
+ */
 export const readsAt = ({ post }: Context, { id }: Pick<Node, 'id'>): boolean => post.node.id === id || isAgency(post.node)
 
-/** The party organisation that leads a township, village or community. */
+/** Finds the party organisation that leads a township, village or community. */
 export const findCommittee = (ctx: Context, area: string): Promise<Pick<Office, 'id' | 'name'> | undefined> =>
   ctx.find(sql<Pick<Office, 'id' | 'name'>>`
     select id, short_name as name from organisations.organisation o
     where area_code = ${area} and ${leadsPlace} order by below desc, path limit 1`)
 
-/** Who leads a joint assignment: the township's party committee; where none is on record, the county's government. */
+/** Finds the leader of a joint assignment: the township's party committee, or else the county government. */
 export async function leaderOf(ctx: Context, area: string): Promise<Chosen | undefined> {
   const leader = (await findCommittee(ctx, townshipOf(area))) ?? (await findPlaces(ctx, [agencyId(`${area.slice(0, 6)}000000`)]))[0]
   return leader && asChosen(leader)

@@ -1,4 +1,4 @@
-/** What everybody may know of reports. Whatever leaves for the public reads `publicColumns` and nothing else. */
+/** The public view of reports. Every public output must read only `publicColumns`. */
 import type { z } from 'zod'
 import { agencyId, findPlaces, successorOf } from '#modules/directory/agencies'
 import type { BodyOf, QueryOf, ReturnsOf } from '#contract/operation'
@@ -12,17 +12,20 @@ import { areaName, liesIn, setAside, stateWords, unfixed, unitName } from './row
 
 export type PublicReport = z.output<typeof contract.PublicReport>
 
-/** SQL, of the row `r`. Not while it may accuse somebody. Outside communities only once it was assigned: where few live, the moment at which it appears tells who stood there. */
+/**
+ * SQL condition: report `r` is public. A possible accusation is not. Outside urban communities a report is public only after assignment,
+ * because the moment it appears could identify the reporter.
+ */
 export const isPublic = sql`(r.shown_area is not null and not r.mentions and r.state <> all(${setAside}::text[])
   and (r.answer_by is not null or r.state <> 'NEW' or substr(r.shown_area, 10) between '001' and '199'))`
 
-/** The name of a village's station would say the village. */
+/** The unit's name is omitted if it would reveal a hidden village. */
 const publicColumns = sql`r.id, r.number, r.category, r.state, r.is_open, ${areaName(sql`r.shown_area`)} as area_name, r.shown_spot as spot, r.summary,
   r.photo_ids, case when r.unit <> 'VILLAGE' or r.shown_area = r.area_code then ${unitName} end as unit_name,
   (r.made_at at time zone 'Asia/Shanghai')::date as made_on, (r.moved_at at time zone 'Asia/Shanghai')::date as moved_on,
   (case when r.holder_id is not null then r.due_at end at time zone 'Asia/Shanghai')::date as due_on, r.others`
 
-/** SQL: is `r` shown in this county, township or village? What is only said of a township is shown in each of its villages. */
+/** SQL condition: `r` is listed in this county, township or village. A report published at township level is listed in all its villages. */
 export function isShownIn(area: string): RawBuilder<unknown> {
   const within = area.endsWith('000')
     ? liesIn(sql`r.shown_area`, area)
@@ -32,9 +35,9 @@ export function isShownIn(area: string): RawBuilder<unknown> {
   return sql`r.county = ${area.slice(0, 6)} and ${within}`
 }
 
-/** The newest first. */
+/** Lists the public reports that match `which`, newest first. */
 export async function readPublic(ctx: Context, which: RawBuilder<unknown>, limit: number, skipped = 0): Promise<PublicReport[]> {
-  // With one plan for all places, a county's reports are all read and sorted (ADR 0017).
+  // A generic query plan would read and sort all reports of the county (ADR 0017).
   await ctx.query(sql`set local plan_cache_mode = force_custom_plan`)
   const rows = await ctx.query(sql<PublicReport>`
     select ${publicColumns} from reports.report r where ${isPublic} and ${which} order by r.made_at desc, r.id desc limit ${limit} offset ${skipped}`)
@@ -50,7 +53,7 @@ export async function listPublic(
     isShownIn(area),
     ...(category === undefined ? [] : [sql`r.category = ${category}`]),
     ...(open === undefined ? [] : [open === 'true' ? sql`r.is_open` : sql`not r.is_open`]),
-    // The mark of a page is an id: the minute of a report could tell who stood there.
+    // The cursor is an id and not a timestamp, because the exact time could identify the reporter.
     ...(cursor === undefined
       ? []
       : [
@@ -74,7 +77,7 @@ export async function surroundings(
     bookOf(ctx, area.code.slice(0, 6)),
     spot && findGrid(ctx, spot, area.code),
   ])
-  // By what is public, or asking from three sides would find the house.
+  // Measure from the rounded public coordinates, or three queries could triangulate the house.
   const far = (one: PublicReport) => (spot === undefined || one.spot === null ? 0 : metresBetween(spot, one.spot))
   const around = lately.filter((one) => far(one) < 400).toSorted((a, b) => far(a) - far(b))
   return {

@@ -1,4 +1,6 @@
-/** A report that goes on as another case: in another county, as a complaint or back from one, or by itself again after it was joined to another. */
+/**
+ * Continues a report as a new case: in another county, as a complaint, back from a complaint, or split from the report it was merged into.
+ */
 import { eraseCase, readCaseDetail, type CaseDetail } from '#modules/core/cases'
 import { domainError, type Context, sql, type Services } from '#platform'
 import { filesIn } from '#procedures'
@@ -11,11 +13,13 @@ import { type Keys, seeing, type Token } from './tokens.ts'
 
 const areaAt = async (ctx: Context, areaCode: string): Promise<Area> => (await findArea(ctx, { areaCode })) ?? { code: areaCode, name: '' }
 
-/** Its words stand in another case now, and its files stay for that one. */
+/** Erases a case whose text was copied to a new case. Its files are kept for the new case. */
 const eraseMoved = (ctx: Context, keys: Keys, { county, id }: CaseDetail) =>
   eraseCase(ctx, keys, { county, id, procedure: 'report', rows: [] })
 
-/** What somebody has said in the report that theirs was joined to leaves it with them. @returns those entries, as if said in their own */
+/**
+ * Removes a reporter's follow-ups from the report that theirs was merged into. @returns those entries, ready for the reporter's own case
+ */
 export async function takeBack(
   ctx: Context,
   { county, id, rows }: CaseDetail,
@@ -32,14 +36,14 @@ export async function takeBack(
   return said.map((row) => ({ ...row, answers: { ...row.answers, other: undefined } }))
 }
 
-/** Whoever had the last word has gone, and the first who waits has it. @returns is there anybody? */
+/** Passes the right to confirm to the next token holder after the main reporter has left. @returns whether there was one */
 export const findHeir = async (ctx: Context, caseId: string): Promise<boolean> =>
   (await ctx.find(sql`
     update reports.token set part = 'INHERITED'
     where id = (select id from reports.token where case_id = ${caseId} order by own_case_id is null, made_at, id limit 1) returning id`)) !==
   undefined
 
-/** Whoever's own report was joined to another has it back, with all they have said since. */
+/** Splits a merged report off into a new case, with its reporter's later follow-ups. */
 export async function setApart(ctx: Context, keys: Services, joined: CaseDetail, token: Token): Promise<void> {
   const { id, ownCaseId } = token
   if (!ownCaseId) return
@@ -56,23 +60,28 @@ export async function setApart(ctx: Context, keys: Services, joined: CaseDetail,
   if (token.part === 'INHERITED') await findHeir(ctx, joined.id)
 }
 
-/** Reports that were joined to it stay where their reporters put them. @param area in another county; absent: it becomes a complaint where it is */
+/**
+ * Forwards a report as a new case. Reports that were merged into it are split off and keep their own location.
+ * @param area the area in another county; if omitted, the report becomes a complaint in the same area
+ */
 export async function sendOn(ctx: Context, keys: Services, whole: CaseDetail, area?: Area): Promise<void> {
   const { county, id } = whole
-  // The heir last: the next one is then somebody who stays.
+  // Split off the current main reporter last, so that the role passes to a token holder who stays.
   const joined = sql<Token>`select * from reports.token where case_id = ${id} and own_case_id is not null order by part = 'INHERITED'`
   for (const token of await ctx.query(joined)) await setApart(ctx, keys, whole, token)
   const { areaCode, source, forwarded, others, shownArea, withdrawn } = await rowOf(ctx, whole)
   const beside = { spot: null, source, others, forwarded: forwarded + 1, ...(shownArea === null && { shownArea, withdrawn }) }
   await openAnew(ctx, keys, area ?? (await areaAt(ctx, areaCode)), toldIn(whole), sql`case_id = ${id}`, area ? beside : null)
-  // A unit that had it before does not learn where it went.
+  // Remove the access of earlier units, so that they do not learn where the report went.
   await ctx.query(
     sql`delete from cases.turn where county = ${county} and case_id = ${id} and side in ('unit', 'committee', '') and node_id <> ${whole.receivedBy}`,
   )
   await eraseMoved(ctx, keys, whole)
 }
 
-/** The discipline office has found a thing in a complaint, and said it in words of its own. @throws DomainError WRONG_STATE the second time */
+/**
+ * Turns a complaint into an ordinary report, using the discipline office's own description. @throws DomainError WRONG_STATE the second time
+ */
 export async function sendBack(ctx: Context, keys: Services, whole: CaseDetail): Promise<void> {
   if (await ctx.find(sql`select from reports.token where case_id = ${whole.id} and was_complaint`))
     throw domainError(

@@ -1,4 +1,4 @@
-/** The same thing at the same place again: it is linked, and from the third time the community talks about its cause. */
+/** Links repeated reports of the same issue at the same location. The third one opens a community discussion topic about the cause. */
 import { randomUUID } from 'node:crypto'
 import { findPlaces } from '#modules/directory/agencies'
 import { openWithPast } from '#modules/core/cases'
@@ -14,12 +14,12 @@ import { seeing } from './tokens.ts'
 const ruleOf = (on: string, at: string) =>
   rule('REPORT-TIMES', { on, at }).params as Record<'repeatDays' | 'repeatMetres' | 'topicFrom', number>
 
-/** SQL: is `r` another report of the same kind in the same village, not long ago? */
+/** SQL condition: `r` is another open or recent report of the same category in the same village. */
 export const isAlike = ({ county, id, areaCode, category }: Stored, on: string): RawBuilder<unknown> => sql`
   r.county = ${county} and r.id <> ${id} and r.area_code = ${areaCode} and r.category = ${category}
   and (r.is_open or r.moved_at > ${on}::date - ${Math.round(ruleOf(on, county).repeatDays)}::int)`
 
-/** SQL: is `r` at the same address, or a few steps from the same spot? */
+/** SQL condition: `r` has the same address or is within `repeatMetres`. */
 export function isAtSamePlace({ county, address, spot }: Stored, on: string): RawBuilder<unknown> {
   const byAddress = sql`(r.address <> '' and r.address = ${address})`
   if (spot === null) return byAddress
@@ -28,22 +28,25 @@ export function isAtSamePlace({ county, address, spot }: Stored, on: string): Ra
   return sql`(${byAddress} or coalesce(((r.spot[1] - ${east}) * cosd(${north})) ^ 2 + (r.spot[2] - ${north}) ^ 2 < ${degrees ** 2}, false))`
 }
 
-/** When a report is assigned, since only then somebody has judged what it is. @param on the day it was reported */
+/**
+ * Counts earlier occurrences and opens a topic if needed. Runs on assignment, when staff have confirmed the category.
+ * @param on the day the report was submitted
+ */
 export async function linkRepeat(ctx: Context, keys: Services, on: string, row: Stored): Promise<void> {
   const { county, id, areaCode, category } = row
   const { topicFrom: usually, repeatDays } = ruleOf(on, county)
-  // A topic is public, and says its village.
+  // A topic is public and names its village, so a village needs enough reports to be named.
   const topicFrom = isCommunity(areaCode) ? usually : Math.max(usually, fewest)
   const { repeats, most } = await ctx.get(sql<{ repeats: number; most: number }>`
     select (count(*) filter (where r.state = any(${fixed}::text[])))::int as repeats, coalesce(max(r.repeats), 0) as most
     from reports.report r where ${isAlike(row, on)} and ${isAtSamePlace(row, on)}`)
   await ctx.query(update('reports.report', { county, id }, { repeats }))
-  // One topic for a cause, however often it comes back.
+  // Open only one topic per issue, however often it repeats.
   if (repeats + 1 < topicFrom || Math.max(most, row.repeats) + 1 >= topicFrom) return
   const committee = await findCommittee(ctx, areaCode)
   const [organisation] = await findPlaces(ctx, committee === undefined ? [] : [committee.id])
   if (organisation === undefined) return
-  // A grid is public; what somebody typed of the place is not.
+  // A grid name is public, but the address that the reporter typed is not.
   const grid = isCommunity(areaCode) && row.spot ? await findGrid(ctx, row.spot, areaCode) : undefined
   const answers = {
     what: `${grid?.name ?? (await findArea(ctx, { areaCode }))?.name}同一处反复出现${categoryOf(category).words.zh}，怎么从根上解决？`,

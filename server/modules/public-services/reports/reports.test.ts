@@ -1,4 +1,4 @@
-/** Given the centre of 楚雄市 and its units: every way a report can go, and what is counted of it. */
+/** Tests every path of a report through the centre and units of 楚雄市, and the resulting statistics. */
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { agencyId } from '#modules/directory/agencies'
 import type { CaseDetail } from '#modules/core/cases'
@@ -58,13 +58,13 @@ async function assigned(more: Parameters<typeof report>[1] = {}, judged: object 
   return mine
 }
 
-/** One in twenty is drawn for a check first. */
+/** Returns the final state, first passing the spot check that one report in twenty gets. */
 async function endOf(caseId: string): Promise<string> {
   if ((await read(caseId)).row.state === 'CHECK') await centre.take(caseId, 'pass', note)
   return (await read(caseId)).row.state
 }
 
-test('wrong unit, right unit, not solved, and solved: each finds it waiting, and the clock begins again once', async () => {
+test('a report is reassigned, reopened and confirmed; each office gets its task, and the deadline restarts once', async () => {
   const mine = await report(testApp.stranger)
   expect(await centre.waiting()).toEqual(['随手拍：已收到，待派单'])
   expect(await listed(centre)).toMatchObject([{ category: 'E0102', proposed: 'URBAN' }])
@@ -90,7 +90,7 @@ test('wrong unit, right unit, not solved, and solved: each finds it waiting, and
   expect(await endOf(mine.id)).toBe('CONFIRMED')
 })
 
-test('units that return everything: the third time, or back to where it came from, the party committee decides for good', async () => {
+test('after a third return, or a return to an earlier unit, the party committee assigns the report finally', async () => {
   const [round, back] = [await assigned(), await assigned()]
   for (const [desk, to] of [
     [urban, 'HOUSING'],
@@ -109,7 +109,7 @@ test('units that return everything: the third time, or back to where it came fro
   for (const step of ['notOurs', 'doubt']) expect(await urban.refused(round.id, step, note)).toContain('不能')
 })
 
-test('after 24 hours it is theirs; what is late comes to the centre and goes no higher', async () => {
+test('a unit cannot return a report after 24 hours, and a late report escalates only as far as the centre', async () => {
   const { id, follow } = await assigned({}, { category: 'C0101' })
   later(25)
   expect(await housing.refused(id, 'notOurs', { ...note, to: 'URBAN' })).toContain('24小时')
@@ -122,7 +122,7 @@ test('after 24 hours it is theirs; what is late comes to the centre and goes no 
   expect(await (await deskAt(testApp, '市长', city, undefined, 'AGENCY_HEAD')).waiting()).toEqual([])
 })
 
-test('closing is typed, and silence is neither solved nor satisfied', async () => {
+test('each outcome has its own state, and an unconfirmed report counts as neither solved nor satisfied', async () => {
   const [silent, invalid, foreign] = [await assigned(), await report(testApp.stranger), await report(testApp.stranger)]
   const until = (days: number) => ({ ...note, until: addDays(dayOf(new Date()), days) })
   for (const days of [-1, 400]) expect(await urban.refused(silent.id, 'postpone', until(days))).toBe('body.answers.until')
@@ -141,7 +141,7 @@ test('closing is typed, and silence is neither solved nor satisfied', async () =
   for (const view of ['solved', 'satisfied'] as const) expect(await ids(centre, { view, month })).not.toContain(silent.id)
 })
 
-test('sent twice at once it is one report; the same photo again joins it; a duplicate follows the first', async () => {
+test('concurrent retries and identical photos give one report, and a duplicate tracks the original', async () => {
   const { stranger } = testApp
   const photo = await photoOf('red').toBuffer()
   const sent = asReport({ fileIds: [await sendFile(stranger, photo)] })
@@ -159,7 +159,7 @@ test('sent twice at once it is one report; the same photo again joins it; a dupl
   expect([await second.withdraw(), (await read(second.id)).story.what]).toEqual([{ erased: true }, ''])
 })
 
-test('what is withdrawn is erased, unless others wait for it: then the first of them has the last word', async () => {
+test('a withdrawn report is erased, unless others joined it, in which case the first of them can confirm it', async () => {
   const [alone, shared] = [await assigned({ what: '撤回的KTV垃圾' }), await assigned()]
   for (const q of ['撤回的', '回的 撤回', '撤 回的', '撤', 'ktv']) expect(await ids(centre, { view: 'all', q })).toEqual([alone.id])
   expect(await ids(centre, { view: 'all', q: alone.number.slice(-4) })).toContain(alone.id)
@@ -173,7 +173,7 @@ test('what is withdrawn is erased, unless others wait for it: then the first of 
   expect((await read(shared.id)).story.what, 'erased at its end').toBe('')
 })
 
-test('a wrong place is corrected, also into another county, and the token goes along', async () => {
+test('a report can be relocated, even to another county, and its token still works', async () => {
   const fileId = await sendFile(testApp.stranger, await photoOf('blue').toBuffer())
   const mine = await report(testApp.stranger, { areaCode: township, fileIds: [fileId] })
   expect(await centre.refused(mine.id, 'dispatch', { ...rubbish, to: 'VILLAGE' })).toBe('body.answers.to')
@@ -187,7 +187,7 @@ test('a wrong place is corrected, also into another county, and the token goes a
   expect(await (await deskAt(testApp, '金平派单员', '532530000000', 'ANY')).waiting()).toEqual(['随手拍：已收到，待派单'])
 })
 
-test('the third time at one place the community has one topic', async () => {
+test('the third report at one location opens exactly one community topic', async () => {
   const repeats = []
   for (const north of [25.05, 25.0501, 25.06, 25.0502, 25.05]) {
     const { id } = await assigned({ spot: [101.52, north] })
@@ -201,7 +201,7 @@ test('the third time at one place the community has one topic', async () => {
   expect(await secretary.waiting()).toEqual([expect.not.stringMatching(/\d件/)])
 })
 
-test('a book is tried on past reports before it holds; what is open keeps its time when its category ends', async () => {
+test('routing rules can be tested on past reports, and an open report keeps its deadline when its category is retired', async () => {
   const open = await assigned({}, { category: 'C0102' })
   const { dueAt } = (await read(open.id)).row
   const down = { area: township, category: 'E0102', ownership: '', unit: 'VILLAGE' }
@@ -222,7 +222,7 @@ test('a book is tried on past reports before it holds; what is open keeps its ti
   expect((await (await report(testApp.stranger, { category: 'C0102' })).follow()).category).toBe('E0699')
 })
 
-test('each number opens as many reports as it says, and pages leave none out', async () => {
+test('each count equals the length of its list, and paging skips no report', async () => {
   for (const desk of [centre, urban]) {
     const { all, areas } = await desk.person.call(office.countReports, { params: at(desk) })
     for (const view of office.reportCounts) expect((await ids(desk, { view })).length, view).toBe(all.counts[view])
@@ -243,7 +243,7 @@ test('each number opens as many reports as it says, and pages leave none out', a
   }
 })
 
-test('“not solved” stays in the rates, wherever the centre sends it afterwards', async () => {
+test('a reopened report stays in the rates after the centre refers it elsewhere', async () => {
   const mine = await assigned({}, { to: 'URBAN' })
   await urban.take(mine.id, 'fix', note)
   await expect(mine.say({ step: 'reopen', note: '罗有才受贿' }), 'he would read it').rejects.toThrow('纪委监委')
@@ -254,7 +254,7 @@ test('“not solved” stays in the rates, wherever the centre sends it afterwar
   expect((await mine.follow()).steps).toEqual(['object'])
 })
 
-test('a community reads what the centre has accepted there, and is given what its unstaffed station would be', async () => {
+test('a community can read accepted reports in its area, and receives those of its unstaffed station', async () => {
   const [fresh, others, ours] = [await report(testApp.stranger), await assigned({}, { to: 'URBAN' }), await assigned({}, { to: 'VILLAGE' })]
   const opens = async (desk: Desk, caseId: string) => (await desk.person.ask(office.getReport, { params: { ...at(desk), caseId } })).status
   expect([await opens(secretary, fresh.id), await opens(secretary, others.id), await opens(water, others.id)]).toEqual([404, 200, 404])
@@ -263,7 +263,7 @@ test('a community reads what the centre has accepted there, and is given what it
   await secretary.take(ours.id, 'fix', note)
 })
 
-test('a whistle for a report opens it to whoever is called, and the resident is told; it answers nothing for the unit', async () => {
+test("a whistle gives the called units access and appears in the timeline, but does not count as the unit's response", async () => {
   const [sent, unsorted] = [await report(testApp.stranger), await report(testApp.stranger)]
   await centre.take(sent.id, 'dispatch', { ...rubbish, to: 'URBAN' })
   const call = {
@@ -297,7 +297,7 @@ test('a whistle for a report opens it to whoever is called, and the resident is 
   await expect(blow(sent.id), 'she would not hear of it').rejects.toThrow('没有这个编号')
 })
 
-test('an answer is in time or late, and what is late stays so when it is sent away', async () => {
+test('responses count as on time or late, and a late report stays late after it is rejected', async () => {
   setClock(new Date('2031-03-03T09:00:00+08:00'))
   const [desk, unit] = [await deskAt(testApp, '派单员', city, 'ANY'), await deskAt(testApp, '住建员', city, 'HOUSING')]
   const manhole = async () => {
@@ -316,7 +316,7 @@ test('an answer is in time or late, and what is late stays so when it is sent aw
   expect([all.counts.responded, all.counts.owed, Math.round((all.minutes ?? 0) / 60)]).toEqual([1, 3, 2])
 })
 
-test('one in twenty is drawn for a check', async () => {
+test('one report in twenty is sampled for a spot check', async () => {
   const closing = { rows: [], county: '532301', openedOn: dayOf(new Date()) } as unknown as CaseDetail
   const drawn = await testApp.inside((ctx) =>
     Promise.all(Array.from({ length: 4000 }, () => ofReports.brings(ctx, closing, 'close', {}, testApp.app.services))),

@@ -29,11 +29,14 @@ import { findToken, keptOfSecret, type NewToken, type Token } from './tokens.ts'
 import { unseal } from './unseal.ts'
 import { get, list, publish } from './worklist.ts'
 
-/** From one network in ten minutes. A village may share one; a phone that is asked to wait keeps its report and sends it later. */
+/** Rate limits per network per ten minutes. A village may share one network; a throttled phone keeps its report and retries later. */
 const mostOfNetwork = { report: 60, 'report file': 180 }
-/** Voice notes are kept as large as they come. */
+/** Daily limits per network. Voice notes have a lower limit because they are stored at full size. */
 const mostADay = { files: 1500, voices: 100 }
-/** However many report, members sign in first (ADR 0044). Each takes a tenth of the time: reports with what follows from them, files, what is near. */
+/**
+ * Reports run at low priority, so that members can sign in during a flood of reports (ADR 0044). Each of three groups gets a tenth of the
+ * time: reports with their follow-up work, file uploads, and nearby queries.
+ */
 const behindOthers = { atOnce: 1, mostWaiting: 100, givesWay: { restPerWork: 18 } }
 const filesBehindOthers = { atOnce: 1, mostWaiting: 20, givesWay: { restPerWork: 9 } }
 const nearBehindOthers = { atOnce: 1, mostWaiting: 50, givesWay: { restPerWork: 9 } }
@@ -44,7 +47,7 @@ export function routes(services: Services): RouteHandler[] {
   const throttle = (ctx: Context, kind: keyof typeof mostOfNetwork, network: string) =>
     rateLimit(ctx, kind, secrets.passing(kind, network), mostOfNetwork[kind], 600)
 
-  /** Once for a token; whoever left a telephone is sent the link. */
+  /** Runs `work` once per token, and texts the tracking link if the reporter gave a phone number. */
   async function once(
     ctx: Context,
     operation: Operation,
@@ -92,7 +95,7 @@ export function routes(services: Services): RouteHandler[] {
         })
         if (before !== undefined) return before
         const prepared = await files.prepare(bytes, anonymousOwner)
-        // The name a phone gave it could say whose phone it is.
+        // Drop the original file name, because it could identify the phone's owner.
         const name = prepared.mediaType.startsWith('image/') ? '照片' : '录音'
         return within(async (ctx) => {
           if (name === '录音') await rateLimit(ctx, 'report voices', secrets.passing('report voices', network), mostADay.voices, 86_400)

@@ -1,4 +1,7 @@
-/** A county's book: who is given what, for how long, and what is not sent down. Each change is a version, tried on past reports first. */
+/**
+ * A county's routing rules (`book`): handling units, time limits and the negative list. Each change is a new version and can be tested on
+ * past reports.
+ */
 import { isDeepStrictEqual } from 'node:util'
 import type * as contract from '#contract/public-services/dispatch'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
@@ -15,7 +18,7 @@ const versionsOf = (ctx: Context, county: string, most: number): Promise<Version
     sql<Version>`select version, on_day as "on", by_name, book from reports.book where county = ${county} order by version desc limit ${most}`,
   )
 
-/** As it reads now. */
+/** Returns the county's current routing rules, or the defaults. */
 export const bookOf = async (ctx: Context, county: string): Promise<Book> => (await versionsOf(ctx, county, 1))[0]?.book ?? usualBook
 
 const mayPublish = async (ctx: Context, node: Node): Promise<boolean> =>
@@ -32,7 +35,7 @@ export async function getBook(ctx: Context, node: Node): Promise<ReturnsOf<typeo
   return { versions, mayPublish: await mayPublish(ctx, node) }
 }
 
-/** @throws DomainError INVALID with the line */
+/** @throws DomainError INVALID with the path of the invalid rule */
 function refuseAmiss(book: Book, areas: Record<string, string>): void {
   const codes = categories.map(({ code }) => code)
   const must = (holds: boolean, list: keyof Book, n: number, zh: string, en: string) => {
@@ -54,7 +57,10 @@ function refuseAmiss(book: Book, areas: Record<string, string>): void {
 
 const mostTried = 5000
 
-/** @throws DomainError NOT_ALLOWED but for the head of a county's centre or government, INVALID, STALE_VERSION */
+/**
+ * Publishes routing rules (unless `trial` is set), and compares how the old and new rules route past reports.
+ * @throws DomainError NOT_ALLOWED unless the caller heads the county's centre or government, INVALID, STALE_VERSION
+ */
 export async function putBook(
   ctx: Context,
   node: Node,

@@ -1,4 +1,4 @@
-/** What lists and numbers keep of a report, read from its case after each step. */
+/** The `reports.report` row that lists and statistics read. It is derived from the case after each step. */
 import { placeName } from '#modules/directory/agencies'
 import type { CaseDetail } from '#modules/core/cases'
 import { type Context, type RawBuilder, type LocalizedText, type Projection, sql } from '#platform'
@@ -28,39 +28,39 @@ export interface Stored {
 
 export const stored = (which: RawBuilder<unknown>) => sql<Stored>`select * from reports.report r where ${which}`
 
-/** @throws DomainError NOT_FOUND */
+/** Loads the report row of a case. @throws DomainError NOT_FOUND */
 export const rowOf = (ctx: Context, { county, id }: Pick<CaseDetail, 'county' | 'id'>): Promise<Stored> =>
   ctx.get(stored(sql`county = ${county} and id = ${id}`))
 
-/** SQL: is `r` the report with this number, however it was spaced? */
+/** SQL condition: `r` has this number, ignoring spaces and other separators. */
 export const hasNumber = (county: string, typed: string): RawBuilder<unknown> =>
   sql`r.county = ${county} and r.id = (select k.id from cases.case k where k.county = ${county} and k.number = ${typed.replaceAll(/\D/g, '')})`
 
-/** Nobody has said yet that it is done: others can join it. */
+/** States before the issue is marked as fixed. Other residents can join a report in these states. */
 export const unfixed = ['NEW', 'ASSIGNED', 'JOINT', 'POSTPONED']
 export const fixed = ['FIXED', 'CHECK', 'CONFIRMED', 'UNCONFIRMED']
-/** Neither shown nor counted in a rate. */
+/** States that are excluded from public lists and from rates. */
 export const setAside = ['REJECTED', 'REFERRED', 'INVALID', 'ELSEWHERE', 'DUPLICATE', 'WITHDRAWN']
 
 export const stateWords = (state: string): LocalizedText => findProcedure('report')?.states[state]?.words ?? { zh: state, en: state }
 
-/** SQL: names in the row `r`. */
+/** Builds SQL for the short name of an area. */
 export const areaName = (code: RawBuilder<unknown>) => sql`(select a.short_name from areas.area a where a.code = ${code} collate "default")`
 export const unitName = placeName(sql`r.unit_id`)
 
-/** SQL: does the area in this column lie in that one? */
+/** SQL condition: the area code in `column` is within `area`. */
 export function liesIn(column: RawBuilder<unknown>, area: string): RawBuilder<unknown> {
   const stem = area.replace(/(0{10}|0{8}|0{6}|000)$/, '')
   return sql`${column} between ${stem.padEnd(12, '0')} and ${stem.padEnd(12, '9')}`
 }
 
-/** When the time runs out where it stands; a day ends at midnight in Asia/Shanghai. */
+/** Returns the deadline of the current state. A deadline in days ends at midnight in Asia/Shanghai. */
 export function dueAt({ defined, life }: Pick<CaseDetail, 'defined' | 'life'>): Date | null {
   const day = dueHere(defined, life)?.day
   return momentHere(defined, life) ?? (day === undefined ? null : new Date(`${day}T23:59:59+08:00`))
 }
 
-/** What an agency had to see to when it was closed stands in the lists of its successor. */
+/** Moves the open reports of a closed agency to its successor. */
 export const followClosings: Projection = {
   name: 'reports.followClosings',
   listens: ['agencies.agency.closed'],
@@ -69,11 +69,11 @@ export const followClosings: Projection = {
       for (const column of [sql`unit_id`, sql`holder_id`])
         await ctx.query(sql`update reports.report set ${column} = ${String(data['into'])} where is_open and ${column} = ${nodeId}`)
   },
-  // Rows are corrected in place; reading the same events again changes nothing.
+  // Rows are updated in place and replaying events is idempotent, so there is nothing to reset.
   async reset() {},
 }
 
-/** The columns that follow from the time line. */
+/** Derives the status columns of the row from the case's entries. */
 export function standing(whole: CaseDetail) {
   const { defined, life, rows, offices, closedOn } = whole
   const taken = (...steps: string[]) => rows.filter(({ step }) => steps.includes(step))

@@ -1,4 +1,4 @@
-/** Who reported stays unknown, whoever looks wherever; and what strangers send does no harm. */
+/** Tests that reporters stay anonymous everywhere, and that anonymous input is handled safely. */
 import { randomUUID } from 'node:crypto'
 import sharp from 'sharp'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -32,7 +32,7 @@ const reporter = { name: '金丝雀', phone: '19877665544' }
 const at = ({ organisationId }: Desk, caseId: string) => ({ params: { organisationId, caseId } })
 const shown = async (area = community) => (await testApp.stranger.call(contract.listPublicReports, { query: { area } })).items
 
-test('name, telephone, account, device, network and camera of a reporter who is signed in stand nowhere', async () => {
+test("a signed-in reporter's name, phone, account, device, IP address and camera leak into no table, file or response", async () => {
   const member = await testApp.signIn('MEMBER', '甲村党支部')
   const own = [member.accountId, member.postId, member.headers['x-device-id'] ?? '']
   const before = await tablesWith(testApp.url, own)
@@ -61,7 +61,7 @@ test('name, telephone, account, device, network and camera of a reporter who is 
     expect(canaries.filter((canary) => content.includes(canary))).toEqual([])
 })
 
-test('whoever left a telephone gets the link, and a message at each step', async () => {
+test('a reporter who gave a phone number receives the link and a message at each step', async () => {
   const mine = await report(testApp.stranger, { reporter: { phone: '19800000001' } })
   await meToo(testApp.stranger, mine.id, '19800000002')
   await centre.take(mine.id, 'dispatch', rubbish)
@@ -72,7 +72,7 @@ test('whoever left a telephone gets the link, and a message at each step', async
       .toEqual([expect.stringMatching(/\/snap\/.*#/), expect.stringContaining('办理中')])
 })
 
-test('two people open who reported, once and for one reason, and she sees that they did', async () => {
+test('revealing a reporter needs a second approver, works once for one purpose, and is shown to the reporter', async () => {
   const mine = await report(testApp.stranger, { reporter })
   await centre.take(mine.id, 'dispatch', rubbish)
   const asked = { ...at(centre, mine.id), purpose: '涉及人身安全' }
@@ -88,7 +88,7 @@ test('two people open who reported, once and for one reason, and she sees that t
   expect((await mine.follow()).unsealed).toMatchObject([{ office: '楚雄市政务服务管理局', purpose: asked.purpose }])
 })
 
-test('a complaint is read by the discipline office alone, and by the next one where it names somebody there', async () => {
+test('only the discipline office reads a complaint, or the next higher one if the complaint names its staff', async () => {
   const [county, prefecture] = [
     await deskAt(testApp, '高正清', city, 'DISCIPLINE'),
     await deskAt(testApp, '州里人', '532300000000', 'DISCIPLINE'),
@@ -111,7 +111,7 @@ test('a complaint is read by the discipline office alone, and by the next one wh
   expect(JSON.stringify(await centre.person.call(office.getReport, at(centre, misfiled.id)))).not.toContain('正清')
 })
 
-test('the public and whoever joins read no words, photo or house until the centre has looked', async () => {
+test('the public and joiners see no text or photo until the centre publishes it, and no exact location', async () => {
   const { stranger } = testApp
   const fileId = await sendFile(stranger, await photoOf('grey').toBuffer())
   const { id } = await report(stranger, { what: '王八蛋乱倒垃圾', address: '3栋', spot: [101.52137, 25.05311], fileIds: [fileId] })
@@ -130,7 +130,7 @@ test('the public and whoever joins read no words, photo or house until the centr
   expect(await shown('532301102203'), 'asking village by village tells nothing').toEqual(await shown('532301102210'))
 })
 
-test('whoever would read it at the centre is not told of in it; and whoever joins learns neither minute nor village', async () => {
+test('a report that names centre staff becomes a complaint, and a joiner sees neither the exact time nor the village', async () => {
   const { stranger } = testApp
   expect(await (await report(stranger, { address: '李春华家门口' })).follow()).toMatchObject({ category: 'PERSON', phone: '12388' })
   const fileId = await sendFile(stranger, await photoOf('pink').toBuffer())
@@ -143,7 +143,7 @@ test('whoever would read it at the centre is not told of in it; and whoever join
   expect(await station.refused(mine.id, 'fix', { note: '好了', after: before }), 'her photo is no after-photo').toBe('body.answers.after')
 })
 
-test('what cannot be taken is refused at its field; a turned photo stands upright; a secret can be replaced', async () => {
+test('invalid input is rejected with its field, a rotated photo is turned upright, and a secret can be replaced', async () => {
   const { stranger } = testApp
   const faults = { what: '', fileIds: Array.from({ length: 30 }, () => randomUUID()), spot: [116.4, 39.9], areaCode: city, category: 'X' }
   for (const [field, value] of Object.entries(faults))
@@ -167,8 +167,8 @@ test('what cannot be taken is refused at its field; a turned photo stands uprigh
   expect((await urban.person.refusal(cases.openMyCase, direct)).fields[0]?.path, 'never in the name of an account').toBe('body.procedure')
 })
 
-test('a burst from one network is asked to wait, and others are not', async () => {
-  // At the beginning of a window.
+test('a burst from one network is rate limited without affecting other networks', async () => {
+  // Start at the beginning of a rate-limit window.
   setClock(new Date(Math.ceil(Date.now() / 600_000) * 600_000 + 1000))
   const statuses = []
   for (let n = 0; n < 62; n += 1)
@@ -177,7 +177,7 @@ test('a burst from one network is asked to wait, and others are not', async () =
   await report(testApp.stranger)
 })
 
-test('half a year after the end, who reported and the exact spot are forgotten', async () => {
+test("the reporter's identity and exact coordinates are purged 180 days after closing", async () => {
   const { id, token } = await report(testApp.stranger, { reporter, spot: [101.52, 25.05] })
   await centre.take(id, 'elsewhere', { owner: '供电局', note: '是电杆' })
   setClock(new Date(Date.now() + 20 * 86_400_000))

@@ -8,15 +8,15 @@ import { addMonths, dayOf } from '#rules'
 import { isCentre, readsAt, seenFrom } from './places.ts'
 import { areaName, setAside } from './row.ts'
 
-/** Once somebody has said “not solved”, nothing that an office does takes it out of the rates. */
+/** SQL condition: `r` counts in the rates. An office cannot remove a report from them once it is marked “not solved”. */
 const counts = sql`(r.solved is false or (r.state <> all(${setAside}::text[]) and not r.withdrawn))`
 
-/** SQL, of the row `r`. */
+/** Returns the SQL condition on report `r` for each count. */
 export const countedAs = (now: Date): Record<(typeof reportCounts)[number], RawBuilder<unknown>> => ({
   received: sql`true`,
   excluded: sql`not ${counts}`,
   running: sql`${counts} and r.is_open`,
-  // Nor is a time that was missed undone by sending it away afterwards.
+  // `owed` counts reports whose response was due. A missed deadline still counts if the report is later rejected or referred.
   owed: sql`((${counts} and (r.answered_at is not null or r.answer_by < ${now})) or r.answer_by < coalesce(r.answered_at, r.moved_at))`,
   responded: sql`${counts} and r.answered_at <= r.answer_by`,
   judged: sql`${counts} and r.solved is not null`,
@@ -29,13 +29,16 @@ export const countedAs = (now: Date): Record<(typeof reportCounts)[number], RawB
   repeated: sql`r.repeats > 0`,
 })
 
-/** SQL: was `r` reported in this month, Asia/Shanghai? The running one unless told. */
+/** SQL condition: `r` was submitted in this month (Asia/Shanghai). The default is the current month. */
 export const isOfMonth = ({ now }: Context, month = dayOf(now).slice(0, 7)): RawBuilder<unknown> =>
   sql`r.made_at >= ${`${month}-01T00:00+08`}::timestamptz and r.made_at < ${`${addMonths(`${month}-01`, 1)}T00:00+08`}::timestamptz`
 
 type Numbers = ReturnsOf<typeof countReports>
 
-/** A centre or a local party committee counts its county, prefecture or province, by the areas one level down; every other office what it sees. */
+/**
+ * Calculates a month's statistics. A centre or local party committee gets its county, prefecture or province, grouped by the next lower
+ * areas. Other offices get the reports that they can see.
+ */
 export async function count(ctx: Context, node: Node, month: string | undefined): Promise<Numbers> {
   const stem = node.county.replace(/(00)+$/, '')
   const among =

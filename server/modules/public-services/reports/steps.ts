@@ -1,4 +1,4 @@
-/** What the steps of a report bring with them, and what follows from them. */
+/** Step hooks of reports and complaints: validation and derived answers before a step, and side effects after it. */
 import { randomInt } from 'node:crypto'
 import { areaOf } from '#modules/directory/agencies'
 import { type StepHooks, eraseCase, stopLooking, type CaseDetail } from '#modules/core/cases'
@@ -17,7 +17,10 @@ import { toldIn } from './timeline.ts'
 
 const amiss = (key: string, zh: string, en: string) => validationError('INVALID', `body.answers.${key}`, zh, en)
 
-/** The unit that was named, or that the rules name, and its time. @throws DomainError INVALID for what is on the negative list */
+/**
+ * Resolves the handling unit (chosen, or from the routing rules) and its time limit.
+ * @throws DomainError INVALID if the negative list forbids the assignment
+ */
 async function given(ctx: Context, whole: CaseDetail, said: Answers) {
   const row = await rowOf(ctx, whole)
   const book = await bookOf(ctx, whole.county)
@@ -33,7 +36,7 @@ async function given(ctx: Context, whole: CaseDetail, said: Answers) {
   return { to, unit: asChosen(await officeOf(ctx, row.areaCode, to)), time, timeIn }
 }
 
-/** @throws DomainError INVALID */
+/** Returns the area of the chosen station. @throws DomainError INVALID */
 async function areaAt(ctx: Context, { station }: Answers): Promise<Area> {
   const area = await findArea(ctx, { areaCode: await areaOf(ctx, (station as Chosen).organisationId) })
   if (area === undefined)
@@ -41,7 +44,7 @@ async function areaAt(ctx: Context, { station }: Answers): Promise<Area> {
   return area
 }
 
-/** What is late is neither put off nor sent back. @throws DomainError WRONG_STATE */
+/** An overdue report cannot be postponed or sent back. @throws DomainError WRONG_STATE */
 function refuseLate({ now }: Context, whole: CaseDetail): Answers {
   if ((dueAt(whole) ?? now) >= now) return {}
   throw domainError(
@@ -53,7 +56,10 @@ function refuseLate({ now }: Context, whole: CaseDetail): Answers {
 
 const mostForwarded = 2
 
-/** Whoever is reported could report it first, and confirm what the others deny: where one of them has objected, the centre looks. */
+/**
+ * Checks whether a merged reporter has objected, which forces a check by the centre. Otherwise the person at fault could report first and
+ * confirm a fix that the others deny.
+ */
 const isContested = (rows: CaseDetail['rows']): boolean => rows.some(({ answers }) => answers['other'] !== undefined)
 
 const brings: Record<string, (ctx: Context, whole: CaseDetail, said: Answers) => Promise<Answers> | Answers> = {
@@ -75,7 +81,7 @@ const brings: Record<string, (ctx: Context, whole: CaseDetail, said: Answers) =>
     const same = sql`select sha256 from platform.file where id = any(${before}::uuid[]) intersect select sha256 from platform.file where id = any(${after}::uuid[])`
     if (await ctx.find(same))
       throw amiss('after', '这是反映时的那张，请拍办好以后的。', 'This is what was reported; take a photo of it now.')
-    // Whoever has said that they did it cannot say later that it is not theirs.
+    // A unit that has claimed a fix can no longer deny responsibility.
     return { final: true }
   },
   doubt: refuseLate,
@@ -126,7 +132,7 @@ const follows: Record<string, (ctx: Context, keys: Services, whole: CaseDetail, 
     )
     await ctx.query(update('reports.report', { county, id: original.id }, { others: original.others + moved.length }))
   },
-  // The spot was wrong with the place.
+  // Clear the coordinates, because they belong to the wrong location.
   async relocate(ctx, keys, whole, { county, id, shownArea }) {
     const area = await areaAt(ctx, whole.life.answers)
     await stopLooking(ctx, whole)

@@ -1,4 +1,4 @@
-/** Receiving a report, from whatever source: once, in nobody's name, and at the right door. */
+/** Accepts a report from any source. Submission is idempotent and anonymous, and accusations go to the discipline office. */
 import { randomUUID } from 'node:crypto'
 import { openWithPast, readCaseDetail, type CaseDetail } from '#modules/core/cases'
 import { cut } from '#contract/characters'
@@ -30,7 +30,10 @@ export type Sent = Omit<BodyOf<typeof putReport>, 'secret' | 'reporter' | 'helpe
 const unplaced = () =>
   validationError('INVALID', 'body.areaCode', '请选一下在哪个村（社区）或乡镇。', 'Choose the village, community or township.')
 
-/** The number that this token follows, if it was sent before. @throws DomainError ID_TAKEN with another secret, and once it was withdrawn */
+/**
+ * Returns the report number if this token was already submitted.
+ * @throws DomainError ID_TAKEN if the secret differs or the report was withdrawn
+ */
 export async function sentBefore(ctx: Context, { id, secret }: NewToken): Promise<string | undefined> {
   const [, before] = await Promise.all([
     advisoryLock(ctx, `token ${id}`),
@@ -42,7 +45,10 @@ export async function sentBefore(ctx: Context, { id, secret }: NewToken): Promis
   return before.number
 }
 
-/** Files that were sent for this, which are kept from now on. @throws DomainError FILE_MISSING: the phone sends them and tries again */
+/**
+ * Claims anonymous uploads for a report, so that they are not purged.
+ * @throws DomainError FILE_MISSING, after which the phone uploads them and retries
+ */
 export async function attach(ctx: Context, fileIds: readonly string[]): Promise<Attached[]> {
   const held = await claimAnonymousFiles(ctx, fileIds)
   if (held.filter(({ mediaType }) => mediaType.startsWith('audio/')).length > 1)
@@ -56,9 +62,10 @@ export async function attach(ctx: Context, fileIds: readonly string[]): Promise<
 }
 
 /**
- * A report under a token that `sentBefore` does not know. The same photos with the same words join the report that is open; a category that has ended
- * becomes “other”.
- * @returns its number @throws DomainError INVALID, FILE_MISSING
+ * Files a report for a new token (call `sentBefore` first). A report with the same photos and text as an open one joins it. A retired
+ * category becomes “other”.
+ * @returns the report number
+ * @throws DomainError INVALID, FILE_MISSING
  */
 export async function fileReport(ctx: Context, keys: Services, token: NewToken, sent: Sent): Promise<string> {
   const [what = '', address = '', called = ''] = [sent.what, sent.address, sent.called].map((words) => unsigned(words, token.reporter))
@@ -82,7 +89,7 @@ export async function fileReport(ctx: Context, keys: Services, token: NewToken, 
     token.reporter?.name,
   )
   const isComplaint = chosen === aboutPerson || judged.isComplaint
-  // Whoever draws a grid must not choose who reads a complaint.
+  // A complaint needs an explicit area. Otherwise the official who draws the grids could control which office reads it.
   if (isComplaint && sent.areaCode === undefined) throw unplaced()
   const ofAll = sql<{ photoHash: Buffer | null }>`
     select sha256(string_agg(sha256, '' order by sha256)) as photo_hash from platform.file where id = any(${fileIds}::uuid[]) having count(*) = ${fileIds.length}`
@@ -97,7 +104,7 @@ export async function fileReport(ctx: Context, keys: Services, token: NewToken, 
     )
     if (same !== undefined && (await saysAll(ctx, keys, same, what))) return join(ctx, keys, token, same)
   }
-  // A unit that finds a telephone in the words knows whom to lean on.
+  // Remove phone numbers from the text, so that the unit cannot identify and pressure the reporter.
   const kept = isComplaint ? String : withoutNumbers
   const said = Object.entries({
     what: kept(what),
@@ -113,7 +120,11 @@ export async function fileReport(ctx: Context, keys: Services, token: NewToken, 
   return whole.number
 }
 
-/** 我也遇到. However many join, it stays one report with the same time. @returns its number @throws DomainError WRONG_STATE */
+/**
+ * Adds a “me too” (我也遇到) to a report. It stays one report with the same deadline.
+ * @returns the report number
+ * @throws DomainError WRONG_STATE
+ */
 export async function join(ctx: Context, keys: Keys, token: NewToken, { county, id, number }: Stored): Promise<string> {
   ctx.hurry()
   const joined = await ctx.find(sql`
@@ -130,10 +141,13 @@ export async function join(ctx: Context, keys: Keys, token: NewToken, { county, 
 
 const mostListed = 200
 const beginningOf = (words: unknown): string => (typeof words === 'string' ? cut(withoutNumbers(words), mostListed) : '')
-/** A cut falls between whole signs, and one sign can be many characters long: so whatever is half as long is doubted. */
+/**
+ * Checks whether an excerpt may be truncated. Truncation keeps whole graphemes, which can be many code units long, so any excerpt over half
+ * the limit counts.
+ */
 export const mayBeCut = (beginning: string): boolean => beginning.length > mostListed / 2
 
-/** Its row has only the beginning. */
+/** Compares the full text of a report. It may need to read the case, because the row stores only an excerpt. */
 async function saysAll(ctx: Context, keys: Services, { id }: Stored, what: string): Promise<boolean> {
   if (beginningOf(what) === withoutNumbers(what)) return true
   const { rows } = await seeing(ctx, id, (part) => readCaseDetail(part, keys, sql`k.id = ${id}`))
@@ -159,7 +173,7 @@ function openCase(ctx: Context, keys: Services, procedure: string, area: Area, s
 const openComplaint = async (ctx: Context, keys: Services, area: Area, said: Answers): Promise<CaseDetail> =>
   openCase(ctx, keys, 'complaint', area, { ...said, ...(await disciplineFor(ctx, area.code, said)) })
 
-/** @param beside columns of its row */
+/** Opens a report case and inserts its row. @param beside extra columns for the row */
 async function openReport(
   ctx: Context,
   keys: Services,
@@ -188,8 +202,9 @@ async function openReport(
 }
 
 /**
- * What was told in another case goes on in a new one, judged for the place where it lands.
- * @param tokens SQL: those that follow it from now on @param beside columns of its row; null: it is a complaint
+ * Opens a new case with another case's content, and screens it for accusations in its new area.
+ * @param tokens an SQL condition for the tokens that move to the new case
+ * @param beside extra columns for the report row, or null to open a complaint
  */
 export async function openAnew(
   ctx: Context,
@@ -204,7 +219,7 @@ export async function openAnew(
     beside === null || isComplaint
       ? await openComplaint(ctx, keys, area, told)
       : await openReport(ctx, keys, area, { ...told, category, mentions }, beside)
-  // Whoever only joined reads no complaint.
+  // Only the reporter's token moves to a complaint. Residents who joined must not read it.
   const may = whole.procedure === 'report' ? sql`true` : sql`part = 'REPORTED'`
   await ctx.query(sql`update reports.token set case_id = ${whole.id} where ${tokens} and ${may}`)
   return whole

@@ -1,4 +1,4 @@
-/** A report in plain words: what was said, who has it until when, and what each step brought. The same for residents and offices. */
+/** Builds a report's readable timeline: its content, the current handler and deadline, and each step. Used for residents and offices. */
 import type { z } from 'zod'
 import type { CaseDetail } from '#modules/core/cases'
 import type { Case } from '#contract/core/cases'
@@ -12,7 +12,7 @@ const same = (words: string): LocalizedText => ({ zh: words, en: words })
 const textOf = (answer: unknown): string => (typeof answer === 'string' ? answer : '')
 const timeIn = ({ time, timeIn: unit }: Answers): LocalizedText => timeInWords({ n: time, unit } as Time)
 
-/** 12月25日 14:05, Asia/Shanghai. */
+/** Formats a moment in Asia/Shanghai, for example 12月25日 14:05. */
 function momentInWords(moment: Date): LocalizedText {
   const { zh, en } = formatDay(dayOf(moment))
   const time = new Date(moment.getTime() + 8 * 3_600_000).toISOString().slice(11, 16)
@@ -35,7 +35,7 @@ function noteOf({ defined, life }: CaseDetail, answers: Answers): LocalizedText 
   return { zh: parts.map(({ zh }) => zh).join('\n'), en: parts.map(({ en }) => en).join('\n') }
 }
 
-/** @param inDays no minute is told */
+/** Describes who must act and by when. @param inDays shows only the date, not the time */
 export function nowOf(whole: CaseDetail, { waitsFor: [who] }: z.output<typeof Case>, inDays = false): LocalizedText | null {
   const { defined, life } = whole
   const due = dueAt(whole)
@@ -50,7 +50,7 @@ export function nowOf(whole: CaseDetail, { waitsFor: [who] }: z.output<typeof Ca
   return { zh: `${has.zh}：自${since.zh}起${time.zh}。`, en: `${has.en}: ${time.en} from ${since.en}.` }
 }
 
-/** All that its reporter has said, at first and later, as one opening. */
+/** Merges the reporter's original text, follow-ups and photos into the answers for a new case. */
 export function toldIn({ rows }: Pick<CaseDetail, 'rows'>): Answers {
   const own = rows.filter(({ side, answers }) => side === 'reporter' && answers['other'] === undefined).map(({ answers }) => answers)
   return {
@@ -63,10 +63,10 @@ export function toldIn({ rows }: Pick<CaseDetail, 'rows'>): Answers {
   }
 }
 
-/** @param shown the case as this reader sees it */
+/** Builds the timeline of a report. @param shown the case as this reader sees it */
 export function storyOf(whole: CaseDetail, shown: z.output<typeof Case>, now: Date): z.output<typeof ReportStory> {
   const told = whole.rows[0]?.answers ?? {}
-  // What did not solve it stands in the line, and no longer beside the first photo.
+  // The photos of a failed fix appear in the timeline, and no longer as the “after” photos.
   const done = shown.entries.findLast(({ step }) => ['fix', 'reopen', 'rework'].includes(step))
   const fix = done?.step === 'fix' ? done : undefined
   const line = shown.entries
@@ -79,7 +79,7 @@ export function storyOf(whole: CaseDetail, shown: z.output<typeof Case>, now: Da
       note: noteOf(whole, answers),
       files: step === 'open' || id === fix?.id ? [] : filesIn(answers),
     }))
-  // Why one unit returned it is no longer news once the next has it.
+  // A unit's reason for returning the report stops being the latest note once the next unit is assigned.
   const latest = shown.entries.findLast(({ answers }) => 'note' in answers || 'unit' in answers)
   const last = latest?.answers['note'] === undefined ? undefined : latest
   return {

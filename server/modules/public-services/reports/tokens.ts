@@ -1,4 +1,7 @@
-/** Tokens, and the sealed part behind them: who reported. It is opened for messages by a job, and for people only by two together. */
+/**
+ * Tracking tokens and the encrypted identity of their reporters. The server decrypts it to send SMS; staff see it only with two-person
+ * approval.
+ */
 import { hash } from 'node:crypto'
 import { type Context, insert, type Services, sql } from '#platform'
 
@@ -14,9 +17,9 @@ export interface Token {
   id: string
   caseId: string
   part: 'REPORTED' | 'JOINED' | 'INHERITED'
-  /** Their own report, where the centre has joined it to this one. */
+  /** The holder's own report, if the centre merged it into this one. */
   ownCaseId?: string | null
-  /** It followed a complaint, whose words are in no later case. */
+  /** Whether the token once tracked a complaint. The complaint's text is not copied to later cases. */
   wasComplaint?: boolean
 }
 
@@ -28,13 +31,15 @@ export interface NewToken {
 
 export const hashOfSecret = (secret: string): Buffer => hash('sha256', secret, 'buffer')
 
-/** The secret in a text message opens the same as the phone's own, and holds nothing that a sender could have chosen. */
+/**
+ * Derives the secret for the SMS link. It grants the same access as the phone's secret, but contains no text that the sender could choose.
+ */
 export const linkSecret = (secret: string): string => hash('sha256', `link ${secret}`, 'base64url').slice(0, 22)
 
-/** What is kept of a token's secret. */
+/** Returns the hash that is stored for a token's secret. */
 export const keptOfSecret = (secret: string): Buffer => hashOfSecret(linkSecret(secret))
 
-/** The work sees this one record, and what it does is nobody's. */
+/** Runs `work` anonymously with access to only this record. */
 export const seeing = <T>(ctx: Context, record: string, work: (part: Context) => Promise<T>): Promise<T> =>
   ctx.as({ account: null, post: null, purpose: null, language: ctx.caller.language, record }, work)
 
@@ -45,7 +50,7 @@ export const findToken = (ctx: Context, id: string, secret: string): Promise<Tok
 export async function addToken(ctx: Context, { secrets }: Keys, { id, secret, reporter }: NewToken, of: Omit<Token, 'id'>): Promise<void> {
   const { name = '', phone = '' } = reporter ?? {}
   await ctx.query(insert('reports.token', { ...of, id, secretHash: keptOfSecret(secret), isTold: phone !== '', madeAt: ctx.now }))
-  // All are about as long, so that the length says nothing.
+  // Pad the plaintext, so that the ciphertext's length reveals nothing.
   const sealed = secrets.seal(JSON.stringify({ name, phone }).padEnd(100))
   if (name !== '' || phone !== '') await ctx.query(insert('reports.reporter', { county: of.county, id, sealed }))
 }
@@ -60,7 +65,7 @@ export interface Sealed {
 export const findSealed = (ctx: Context, { county, id }: Pick<Token, 'county' | 'id'>): Promise<Sealed | undefined> =>
   seeing(ctx, id, (part) => part.find(sql<Sealed>`select sealed, unsealed from reports.reporter where county = ${county} and id = ${id}`))
 
-/** Whoever signs their words would be known to every office: their name and telephone are taken out, however they are spaced. */
+/** Masks the reporter's name and phone number in a text, even with spaces or punctuation inside, so that offices cannot identify them. */
 export const unsigned = (words: string, { name = '', phone = '' }: Partial<Reporter> = {}): string =>
   [name, phone]
     .map((own) => own.match(/[\p{L}\p{N}]/gu) ?? [])

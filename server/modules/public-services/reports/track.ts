@@ -1,4 +1,4 @@
-/** What the holder of a token reads and does. `ctx` sees the one case, and acts as nobody. */
+/** Operations of a token holder: track, respond to and withdraw a report. `ctx` is anonymous and can access only that case. */
 import { randomUUID } from 'node:crypto'
 import { asApplicant, eraseCase, move, present, readCaseDetail, refuse, refuseAmiss, type CaseDetail } from '#modules/core/cases'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
@@ -24,7 +24,7 @@ import { areaName, rowOf, type Stored, stored } from './row.ts'
 import { nowOf, storyOf } from './timeline.ts'
 import { findSealed, type Keys, openReporter, seeing, type Token, unsigned } from './tokens.ts'
 
-/** As the token's holder reads it: what another reporter has said later is for the offices. */
+/** Loads the case for a token holder. Other reporters' follow-ups are blanked, because only offices may read them. */
 async function read(ctx: Context, keys: Keys, token: Token): Promise<CaseDetail> {
   const whole = await readCaseDetail(ctx, keys, sql`k.id = ${token.caseId}`)
   const isTheirs = ({ side, answers }: CaseDetail['rows'][number], n: number) => n > 0 && side === 'reporter' && !isOwn(token, answers)
@@ -34,7 +34,7 @@ async function read(ctx: Context, keys: Keys, token: Token): Promise<CaseDetail>
 const isOwn = ({ part, ownCaseId }: Token, answers: Answers): boolean =>
   answers['other'] === undefined ? part === 'REPORTED' : answers['other'] === ownCaseId
 
-/** @throws DomainError STALE_VERSION when the centre has just given the token to another case */
+/** Locks and loads the token's case. @throws DomainError STALE_VERSION if the centre has just moved the token to another case */
 async function hold(ctx: Context, keys: Keys, { id, caseId }: Token): Promise<CaseDetail> {
   await ctx.query(sql`select from cases.case where id = ${caseId} for update`)
   const { now } = await ctx.get(sql<{ now: string }>`select case_id as now from reports.token where id = ${id} and case_id is not null`)
@@ -46,12 +46,16 @@ async function hold(ctx: Context, keys: Keys, { id, caseId }: Token): Promise<Ca
 type Followed = ReturnsOf<typeof contract.followReport>
 type Row = Stored & { own: string; shown: string | null }
 
-/** Whoever only joined has no word; whose own report was joined to it may say that it is not solved. */
+/** A resident who only joined can take no step. One whose own report was merged may object, but not confirm. */
 const maySay = ({ part, ownCaseId }: Token, step: string): boolean => part !== 'JOINED' || (Boolean(ownCaseId) && step !== 'confirm')
 
-/** Which office has a complaint would tell who works where, and its telephone is kept by those above it. 12388 is the same everywhere. */
+/**
+ * Complaints show a generic office name and the national hotline 12388. The real office would reveal where the accused works, and its
+ * superiors control its phone number.
+ */
 const discipline = { name: { zh: '纪委监委', en: 'The discipline office' }, phone: '12388' }
 
+/** Returns the token holder's view of a report. */
 export async function follow(ctx: Context, keys: Keys, token: Token): Promise<Followed> {
   const whole = await read(ctx, keys, token)
   const { county, id, number, defined, life, offices } = whole
@@ -92,7 +96,7 @@ export async function follow(ctx: Context, keys: Keys, token: Token): Promise<Fo
   }
 }
 
-/** With their own report, where the centre has joined it to another. */
+/** Runs `work` on the holder's own report, if the centre merged it into another. */
 const withOwn = async <T>(
   ctx: Context,
   keys: Keys,
@@ -101,7 +105,10 @@ const withOwn = async <T>(
 ): Promise<T | undefined> =>
   ownCaseId ? seeing(ctx, ownCaseId, async (part) => work(part, await readCaseDetail(part, keys, sql`k.id = ${ownCaseId}`))) : undefined
 
-/** Anybody can join, so they read the answers of offices, and of the first reporter, the minute and the place no more than anybody may. */
+/**
+ * Redacts a report for a resident who joined it. Any person can join, so they see the offices' answers, but only the public form of the
+ * first reporter's content, the time and the location.
+ */
 function forOthers(all: Followed, { rows }: CaseDetail, row: Row): Followed {
   const hidden = new Set(rows.flatMap(({ id, side, step }) => (side === 'reporter' || step === 'relocate' ? [id] : [])))
   const plain = (words: string) => forPublic(row.shownArea === row.areaCode ? words : words.replaceAll(row.own, '***'))
@@ -128,7 +135,9 @@ function forOthers(all: Followed, { rows }: CaseDetail, row: Row): Followed {
   }
 }
 
-/** The last word. @throws DomainError WRONG_STATE, INVALID, FILE_MISSING, ID_TAKEN */
+/**
+ * Takes a reporter's step, such as confirming, reopening or splitting off. @throws DomainError WRONG_STATE, INVALID, FILE_MISSING, ID_TAKEN
+ */
 export async function answer(
   ctx: Context,
   keys: Services,
@@ -171,7 +180,10 @@ export async function answer(
   await move(ctx, keys, whole, { entryId, step, side, nodeId: null, answers })
 }
 
-/** The token ends and its sealed part goes. What others wait for goes on, and the first of them has the last word. @returns were words and photos erased? */
+/**
+ * Invalidates the token and deletes the reporter's identity. If others joined, the report continues and the first of them may confirm it.
+ * @returns whether the text and photos were erased
+ */
 export async function withdraw(ctx: Context, keys: Services, token: Token): Promise<boolean> {
   const whole = await hold(ctx, keys, token)
   const { county, id, defined, life } = whole
@@ -190,7 +202,7 @@ export async function withdraw(ctx: Context, keys: Services, token: Token): Prom
   if (part === 'JOINED') return erasedOwn
   if (!row.isOpen) return eraseCase(ctx, keys, whole).then(() => true)
   if ((await findHeir(ctx, id)) || !list(defined.steps['withdraw']?.from ?? []).includes(stateOf(life))) return erasedOwn
-  // Its end erases it (steps.ts).
+  // Closing the case erases it (steps.ts).
   await move(ctx, keys, whole, { entryId: randomUUID(), step: 'withdraw', side: 'reporter', nodeId: null, answers: {} })
   return true
 }

@@ -1,4 +1,4 @@
-/** Opening who reported: two people, neither of whom the report names, for one reason that the reporter reads. */
+/** Reveals a reporter's identity. It needs two officials whom the report does not name, and a purpose that the reporter can read. */
 import { namesAnybody, readAt } from '#modules/core/cases'
 import { numberInParts } from '#contract/core/cases'
 import { unsealReporter } from '#contract/public-services/dispatch'
@@ -8,13 +8,14 @@ import { toldIn } from './timeline.ts'
 import { findSealed, type Keys, openReporter, type Reporter, seeing, type Token } from './tokens.ts'
 
 /**
- * For the office that receives such cases, unless it also did the work. Of a complaint no head outside that office hears.
+ * Returns the reporter's name and phone after approval. Only the receiving office may ask, and not if it also handled the report. For a
+ * complaint, heads outside that office do not see the request.
  * @throws DomainError NOT_FOUND, WRONG_STATE, AGREEMENT_NEEDED
  */
 export async function unseal(ctx: Context, keys: Keys, node: Node, caseId: string): Promise<Reporter> {
   const { whole } = await readAt(ctx, keys, node, caseId)
   const { offices, rows, defined, county } = whole
-  // Once it is erased, nobody can tell whom it named.
+  // After erasure it is impossible to check whom the report named.
   if (whole.key === undefined)
     throw domainError('WRONG_STATE', '内容已经删除，不能再查看反映人。', 'It was erased, and nobody learns who reported it.')
   const told = toldIn(whole)
@@ -28,7 +29,7 @@ export async function unseal(ctx: Context, keys: Keys, node: Node, caseId: strin
   const token = await ctx.find(
     sql<Token>`select county, id, was_complaint from reports.token where case_id = ${caseId} and part = 'REPORTED'`,
   )
-  // Whom the complaint named could be either of the two. They hear the same as of somebody who left nothing.
+  // A former complaint may have named the requester or the approver. Respond as if the reporter had left no details.
   const kept = token?.wasComplaint === false ? await findSealed(ctx, token) : undefined
   if (token === undefined || kept === undefined)
     throw domainError('WRONG_STATE', '没有可以查看的姓名和电话。', 'There is neither a name nor a telephone that could be opened.')
@@ -47,7 +48,7 @@ export async function unseal(ctx: Context, keys: Keys, node: Node, caseId: strin
       .map(({ id }) => id),
     fetched: true,
   })
-  // The name of a discipline office would tell where a complaint went.
+  // The name of the discipline office would reveal where the complaint went.
   const trace = JSON.stringify([{ on: dayOf(ctx.now), office: defined.confided === undefined ? node.name : '纪委监委', purpose }])
   await seeing(ctx, token.id, (part) =>
     part.query(sql`update reports.reporter set unsealed = unsealed || ${trace}::jsonb where county = ${token.county} and id = ${token.id}`),
@@ -56,7 +57,7 @@ export async function unseal(ctx: Context, keys: Keys, node: Node, caseId: strin
   return openReporter(keys, kept.sealed)
 }
 
-/** Once the second person has agreed, it waits for whoever asked. */
+/** Gives the requester a task once the second person has approved. */
 export const toUnseal: TasksOf = async (ctx, { secrets }) => {
   const { post } = ctx.caller
   if (post?.node.kind !== 'DEPARTMENT') return []

@@ -1,4 +1,7 @@
-/** A whistle that is blown for a report: whoever is called can read the report while it lasts, and whoever waits for it is told. */
+/**
+ * Links a whistle (吹哨报到) to a report. The called units can read the report while the whistle is open, and the reporter sees its
+ * progress.
+ */
 import { randomUUID } from 'node:crypto'
 import { type StepHooks, letLook, move, readCaseDetail, stopLooking, type CaseDetail } from '#modules/core/cases'
 import { sql, validationError } from '#platform'
@@ -8,7 +11,7 @@ import { seenFrom } from './places.ts'
 import { hasNumber, type Stored } from './row.ts'
 import { seeing } from './tokens.ts'
 
-/** Never what somebody typed: that was written for offices. */
+/** Builds the note for the reporter. It never includes free text, which was written for offices. */
 function newsOf({ defined, life, offices, closedOn }: CaseDetail, step: string): string | undefined {
   const units = [
     ...new Set(chosenIn(life.answers).flatMap(([side, { name }]) => (offices.has(side) && isThere(defined, side, life) ? name : []))),
@@ -29,7 +32,7 @@ export const ofWhistles: Partial<StepHooks> = {
     const seen = await seenFrom(ctx, { id: caller.id, county: whistle.county, kind: '' })
     const row = await ctx.find(sql<Stored & { isHere: boolean }>`
       select *, ${seen} and state in ('ASSIGNED', 'POSTPONED') as is_here from reports.report r where ${hasNumber(whistle.county, number)}`)
-    // Nobody is let in of whom the resident does not hear.
+    // Grant access only to a report that is being handled, so that the reporter is informed of it.
     if (first === undefined && row?.isHere !== true)
       throw validationError(
         'INVALID',

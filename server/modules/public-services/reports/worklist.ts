@@ -1,4 +1,4 @@
-/** Reports as offices find them: lists, one report, and what the centre publishes of it. */
+/** Reports for offices: lists, search, the detail view, and publishing by the centre. */
 import type { z } from 'zod'
 import { prefixOf } from '#modules/directory/areas'
 import { isAccused, letLook, present, readAt, readCaseDetail } from '#modules/core/cases'
@@ -34,7 +34,10 @@ type Row = z.output<typeof contract.ReportRow>
 const newest = { at: sql`r.made_at`, order: sql`r.made_at desc, r.id desc` }
 const soonest = { at: sql`r.due_at`, order: sql`r.due_at, r.id` }
 
-/** SQL: the reader finds `r` in no list while it names them and nobody has cleared it, as they cannot open it. The offset keeps PostgreSQL from reading all entries. */
+/**
+ * SQL condition: `r` does not name the caller, or the centre has cleared it. This hides reports that the caller cannot open. `offset 0`
+ * stops PostgreSQL from scanning all entries.
+ */
 function isNotAbout({ account }: Context): RawBuilder<unknown> {
   const letters = account.name.match(/\p{L}/gu) ?? []
   if (letters.length < 2) return sql`true`
@@ -42,7 +45,7 @@ function isNotAbout({ account }: Context): RawBuilder<unknown> {
     or exists (select from cases.entry e where e.county = r.county and e.case_id = r.id and e.step = 'vouch' offset 0))`
 }
 
-/** A row holds only the beginning of long words: where they may accuse somebody, the case itself says whom. */
+/** Removes reports that accuse the caller. A row has only an excerpt, so the case is read when a flagged text may be truncated. */
 async function withoutAccusing<One extends Row>(ctx: Context, keys: Keys, rows: readonly One[]): Promise<One[]> {
   const kept: One[] = []
   for (const row of rows) {
@@ -57,11 +60,13 @@ async function withoutAccusing<One extends Row>(ctx: Context, keys: Keys, rows: 
   return kept
 }
 
-/** SQL: whether a county lies in the area of an office. An office above the counties has reports where it stands in for one without staff. */
+/**
+ * SQL condition: a county is within an office's area. An office above county level has reports when it substitutes for an unstaffed one.
+ */
 const isIn = (column: RawBuilder<unknown>, county: string): RawBuilder<unknown> =>
   county.endsWith('00') ? sql`starts_with(${column}, ${prefixOf(`${county}000000`)})` : sql`${column} = ${county}`
 
-/** Ids are found first, so that a search reads its index alone. */
+/** Reads one page of reports. It selects the ids first, so that a search can use an index-only scan. */
 async function readRows(ctx: Context, keys: Keys, county: string, which: RawBuilder<unknown>, limit: number, { at, order } = newest) {
   const inCounty = isIn(sql`r.county`, county)
   const [book, rows] = await Promise.all([
@@ -93,13 +98,16 @@ const hasAll = (words: string[]) =>
     sql` and `,
   )
 
-/** The few reports in which these words may stand. @returns undefined for common words, which are soon found among the newest */
+/**
+ * Finds candidate reports for rare search terms through the n-gram index.
+ * @returns undefined for common terms, which a scan of the newest reports finds quickly
+ */
 async function findRare(ctx: Context, county: string, words: string[]): Promise<string[] | undefined> {
   const pieces = words.map((word) => sql`reports.pieces(${county}, ${word}, ${/../u.test(word) ? 2 : 1})`)
   const tenAmongNewest = sql`
     select from (select words, address from reports.report where county = ${county} order by made_at desc limit 1000) r where ${hasAll(words)} offset 9 limit 1`
   if ((await ctx.find(tenAmongNewest)) !== undefined) return undefined
-  // With less, PostgreSQL remembers pages instead of rows, and takes all their words apart again.
+  // With less memory the bitmap scan becomes lossy, and PostgreSQL recomputes the n-grams of every row on a page.
   await ctx.query(sql`set local work_mem = '32MB'`)
   const rows = await ctx.query(sql<{ id: string }>`
     select id from reports.report where reports.pieces(county, lower(words || ' ' || address), 1) @> (${sql.join(pieces, sql` || `)}) limit ${mostOfRare}`)
@@ -114,7 +122,7 @@ async function matching(ctx: Context, county: string, typed: string): Promise<Ra
   const rare = await findRare(ctx, county, words)
   const byWords = rare === undefined ? hasAll(words) : sql`r.id = any(${rare}::uuid[]) and ${hasAll(words)}`
   if (!/^\d{4}$/.test(typed)) return byWords
-  // Whoever rings has the last four digits from a message.
+  // A resident who calls knows the last four digits of the number from the SMS.
   const ending = await ctx.query(
     sql<{ id: string }>`select id from reports.report where county = ${county} and is_open and right(number, 4) = ${typed}`,
   )
@@ -130,7 +138,7 @@ export async function list(
   if (!readsAt(ctx, node)) return { items: [], next: null }
   const dueBy = (moment: Date | string) => sql`r.is_open and r.holder_id is not null and r.due_at < ${moment}::timestamptz`
   const toDo: Partial<Record<string, RawBuilder<unknown>>> = {
-    // With what was handed up because it is late.
+    // Includes reports that were escalated to this office for being late.
     waiting: sql`r.is_open and r.id in (select t.case_id from cases.turn t where ${isIn(sql`t.county`, node.county)} and t.node_id = ${node.id} and t.done_on is null)`,
     today: dueBy(`${dayOf(ctx.now)}T24:00+08`),
     late: dueBy(ctx.now),
@@ -138,7 +146,7 @@ export async function list(
   }
   const counted: typeof toDo = countedAs(ctx.now)
   const sorted = view in toDo ? soonest : newest
-  // By its number, an office also finds what it was only called to.
+  // A search by number also finds reports that the office was only called to by a whistle.
   const hadTurn = isNumber(q)
     ? sql`exists (select from cases.turn t where t.county = r.county and t.case_id = r.id and t.node_id = ${node.id})`
     : sql`false`
@@ -156,9 +164,9 @@ export async function list(
   return found
 }
 
-/** @throws DomainError NOT_FOUND */
+/** Returns an office's detail view of a report. @throws DomainError NOT_FOUND */
 export async function get(ctx: Context, keys: Keys, node: Node, caseId: string): Promise<ReturnsOf<typeof contract.getReport>> {
-  // Whoever has it in their list can open it.
+  // Grant read access if the report is in the office's list.
   const listed = await ctx.find(stored(sql`r.county = ${node.county} and r.id = ${caseId} and ${await seenFrom(ctx, node)}`))
   if (listed !== undefined) await letLook(ctx, listed, node)
   const { whole, reader } = await readAt(ctx, keys, node, caseId)
@@ -184,7 +192,7 @@ export async function get(ctx: Context, keys: Keys, node: Node, caseId: string):
   }
 }
 
-/** Words, and photos of this report that somebody has looked at; never a voice. @throws DomainError NOT_FOUND, WRONG_STATE */
+/** Publishes a summary and reviewed photos of a report. Voice notes are never published. @throws DomainError NOT_FOUND, WRONG_STATE */
 export async function publish(
   ctx: Context,
   keys: Keys,

@@ -1,4 +1,4 @@
-/** Given the province's bureau and a workbook that it has exported: who may amend the catalogue, what is refused, and what becomes of a case that runs. */
+/** Tests catalogue amendments from an exported workbook: who may amend, what is rejected, and the effect on running cases. */
 import { randomUUID } from 'node:crypto'
 import exceljs from 'exceljs'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -27,13 +27,13 @@ beforeAll(async () => {
 })
 afterAll(() => testApp.close())
 
-/** What takes two people is done within minutes of signing in. */
+/** Signs both heads in again, because two-person approval needs a recent sign-in. */
 async function signInHeads() {
   head = await deskAt(testApp, '杨局长', province, 'ANY', 'AGENCY_HEAD')
   deputy = await deskAt(testApp, '和副局长', province, 'ANY', 'AGENCY_HEAD')
 }
 
-/** What is read from the exported workbook after these cells were typed over in Excel: sheet, row, head, what is typed. */
+/** Exports the workbook, edits cells and parses it again. Each edit is [sheet, row, column heading, new text]. */
 async function exported(q: string, ...typed: [string, number, string, string | null][]): Promise<ItemRow[]> {
   const { body } = await head.person.ask(getCatalogueBook, { params: { agencyId: head.organisationId }, query: { q } })
   const book = await new exceljs.Workbook().xlsx.load(body as ArrayBuffer)
@@ -65,14 +65,14 @@ async function amend(rows: ItemRow[], from: string) {
   return items
 }
 
-test('what is exported comes back from Excel unchanged', async () => {
+test('an exported workbook reimports without changes', async () => {
   const rows = await exported('登记')
   const verdicts = await tried(rows)
   expect(verdicts.length).toBeGreaterThan(20)
   expect(new Set(verdicts.map(({ verdict }) => verdict))).toEqual(new Set(['same']))
 })
 
-test('what is unlawful is refused by sheet, row and column, and nothing of it is written', async () => {
+test('unlawful entries are rejected with their sheet, row and column, and nothing is saved', async () => {
   const rows = await exported(
     '出生登记（上户口）',
     ['事项', 2, '承诺时限', '90个工作日'],
@@ -92,7 +92,7 @@ test('what is unlawful is refused by sheet, row and column, and nothing of it is
   expect((await deputy.person.call(listAgreements)).others).toEqual([])
 })
 
-test('the head of the province’s bureau amends it, from tomorrow on, and nobody else', async () => {
+test('only the head of the provincial bureau can amend the catalogue, effective from tomorrow at the earliest', async () => {
   const rows = await exported('高龄津贴', ['事项', 2, '状态', '暂停'])
   const officer = await deskAt(testApp, '小李', province, 'ANY')
   expect((await officer.person.refusal(putAmendment, amendment(rows, '2026-03-03'))).status).toBe(403)
@@ -105,7 +105,7 @@ test('the head of the province’s bureau amends it, from tomorrow on, and nobod
     expect(await head.person.refusal(putAmendment, amendment(rows, from))).toMatchObject({ fields: [{ path: 'body.from' }] })
 })
 
-test('a new item is listed for officials before its day, and offered from then on', async () => {
+test('a new item is listed for officials before its start date and offered from that date', async () => {
   const copy = await exported('高龄津贴', ['事项', 2, '事项名称', '百岁慰问金'])
   const coded = copy.map((row) => ({ ...row, cells: { ...row.cells, code: 'centenarian' } }))
   expect(await faultsOf(coded)).toEqual([expect.stringContaining('目录里没有这个代码')])
@@ -121,7 +121,7 @@ test('a new item is listed for officials before its day, and offered from then o
   expect(await listed('offered')).toEqual(['IN_USE'])
 })
 
-test('an item is changed and then cancelled while a case runs: the case ends as it began', async () => {
+test('a running case keeps its version when the item is changed and then cancelled', async () => {
   await signInHeads()
   const counter = await deskAt(testApp, '罗窗口', town)
   const examiner = await deskAt(testApp, '杨民政', county, 'CIVIL_AFFAIRS')

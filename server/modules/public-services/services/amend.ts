@@ -1,4 +1,4 @@
-/** Amending the catalogue: rows of a workbook are judged item by item, and become versions once a second person has agreed. */
+/** Catalogue amendments. Workbook rows are validated item by item, and become new versions after a second person approves. */
 import { findCatalogueKeeper } from '#modules/directory/agencies'
 import * as contract from '#contract/public-services/catalogue'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
@@ -21,13 +21,16 @@ import { lockCatalogue } from './editItems.ts'
 type Input = BodyOf<typeof contract.putAmendment>
 type Verdict = ReturnsOf<typeof contract.tryAmendment>['verdicts'][number]
 
-/** `next`: what would be written; `latest`: what it follows. */
+/** `next` is the version to write, and `latest` is the version before it. */
 type Judged = Verdict & { next?: Item; latest?: Item | undefined }
 
-/** A version further ahead would keep all others of its item waiting, and is a slip of the pen. */
+/** A later start date is treated as a typo, because it would delay all further versions of the item. */
 const mostDaysAhead = 366
 
-/** The catalogue is the same in the whole installation (GB/T 39554.2-2020), so one office keeps it. @throws DomainError KIND_NOT_APPLICABLE */
+/**
+ * Checks that the caller's office manages the catalogue. There is one catalogue per installation (GB/T 39554.2-2020).
+ * @throws DomainError KIND_NOT_APPLICABLE
+ */
 async function mustKeep(ctx: Context, node: Node): Promise<void> {
   const keeper = await findCatalogueKeeper(ctx)
   if (keeper?.id === node.id && ctx.post.node.id === node.id) return
@@ -38,7 +41,7 @@ async function mustKeep(ctx: Context, node: Node): Promise<void> {
   )
 }
 
-/** Against the table, not against memory: another process may have written a version this minute. */
+/** Validates the items against the table rather than the cache, because another process may just have written a version. */
 async function judge(ctx: Context, rows: readonly ItemRow[], from: string): Promise<Judged[]> {
   const items = byItem(rows)
   if (items.length > contract.mostItems) {
@@ -72,7 +75,10 @@ async function judge(ctx: Context, rows: readonly ItemRow[], from: string): Prom
   })
 }
 
-/** A workbook that has lain about does not put back what has changed since, and a slip in a code neither makes a new item nor overwrites another. */
+/**
+ * Explains a version mismatch. The check stops an old workbook from reverting changes, and a mistyped code from creating or overwriting an
+ * item.
+ */
 function notOfLatest(latest: Item | undefined, written: number | undefined): LocalizedText {
   if (latest === undefined) {
     return { zh: '目录里没有这个代码。新增的事项请把版本空着。', en: 'No item has this code. For a new one leave the version empty.' }
@@ -89,13 +95,13 @@ function notOfLatest(latest: Item | undefined, written: number | undefined): Loc
   }
 }
 
-/** Writes nothing. @throws DomainError KIND_NOT_APPLICABLE, INVALID */
+/** Validates an amendment without saving it. @throws DomainError KIND_NOT_APPLICABLE, INVALID */
 export async function tryAmendment(ctx: Context, node: Node, rows: readonly ItemRow[]): Promise<Verdict[]> {
   await mustKeep(ctx, node)
   return (await judge(ctx, rows, addDays(dayOf(ctx.now), 1))).map(({ next: _next, latest: _latest, ...verdict }) => verdict)
 }
 
-/** @throws DomainError KIND_NOT_APPLICABLE, INVALID, ID_TAKEN, AGREEMENT_NEEDED */
+/** Saves an amendment after approval. Idempotent. @throws DomainError KIND_NOT_APPLICABLE, INVALID, ID_TAKEN, AGREEMENT_NEEDED */
 export async function putAmendment(
   ctx: Context,
   services: Services,
@@ -134,7 +140,10 @@ export async function putAmendment(
   return { items: items.map(({ code, version }) => ({ code, version })) }
 }
 
-/** On the day of a version that has not begun another may begin, and takes its place: so a mistake is put right before anybody meets it. An item is stopped on any day. */
+/**
+ * Validates the start date. A version may start on the same day as a pending one and replaces it, so mistakes can be fixed before they take
+ * effect. Only a suspension or cancellation may start before a pending version.
+ */
 function mustLieAhead(from: string, today: string, changed: readonly Judged[]): void {
   if (from <= today || from > addDays(today, mostDaysAhead)) {
     throw validationError(
@@ -154,7 +163,7 @@ function mustLieAhead(from: string, today: string, changed: readonly Judged[]): 
   )
 }
 
-/** Every change, for whoever agrees. */
+/** Describes every change for the approver. */
 function inWords({ from, source }: Input, changed: readonly (Judged & { next: Item })[]): LocalizedText {
   const zh = changed.map(
     ({ next, latest, difference }) =>

@@ -1,4 +1,4 @@
-/** What is checked when an item is applied for or the application is corrected, beyond what its form can say. */
+/** Step hooks that validate new and corrected applications, for rules that a form definition cannot express. */
 import { isDeepStrictEqual } from 'node:util'
 import { findTopArea } from '#modules/directory/agencies'
 import { type StepHooks, decidedAbove, type EntryRow, type CaseDetail } from '#modules/core/cases'
@@ -20,7 +20,11 @@ const amiss = (key: string, zh: string, en: string) => validationError('INVALID'
 
 const longestName = 60
 
-/** What no certificate may say. @param asked the question that is answered now, where it is one alone @throws DomainError INVALID at the question */
+/**
+ * Rejects impossible dates and overlong names, which must never reach a certificate.
+ * @param asked the field to report the error on, if only one field is being changed
+ * @throws DomainError INVALID with the path of the field
+ */
 function refuseImpossible(answers: Answers, on: string, asked?: string): void {
   const { applicant, deceased, infant, diedOn, childBorn, childName } = answers
   const [unborn] = peopleIn(answers).find(([, { identityNumber }]) => ageOn(identityNumber, on) < 0) ?? []
@@ -46,7 +50,7 @@ function refuseImpossible(answers: Answers, on: string, asked?: string): void {
     )
 }
 
-/** @throws DomainError INVALID at the question */
+/** Validates the people, ages and delivery method of an application. @throws DomainError INVALID with the path of the field */
 function refuseUnfit(answers: Answers, areaCode: string, on: string): void {
   const { applicant, proxy, delivery } = answers
   const people = peopleIn(answers)
@@ -66,7 +70,7 @@ function refuseUnfit(answers: Answers, areaCode: string, on: string): void {
     )
 }
 
-/** The day by which promised papers are to come. */
+/** Calculates the deadline for documents that the applicant promised to supply later. */
 function supplyBy({ lacking }: Answers, areaCode: string, on: string): Answers {
   if (lacking === undefined) return {}
   const at = areaCode.slice(0, 6)
@@ -74,8 +78,9 @@ function supplyBy({ lacking }: Answers, areaCode: string, on: string): Answers {
 }
 
 /**
- * A form counts from its first day, and for a while after the next took its place, since it may have been filled in without a network. What is suspended or
- * cancelled is not begun at all. @throws DomainError INVALID
+ * Checks that this version of the item accepts applications. A form is valid from its start date and for a grace period after it is
+ * replaced, because it may have been filled in offline. A suspended or cancelled item accepts none.
+ * @throws DomainError INVALID
  */
 function refuseOutOfUse(code: string, version: number, on: string, at: string, withExamples: boolean): void {
   const versions = (n?: number) => findItem(code, n) ?? findLife(code, n)
@@ -93,7 +98,7 @@ function refuseOutOfUse(code: string, version: number, on: string, at: string, w
       'This item is not offered now; look it up again, or ask the village station.',
     )
   if (ended === undefined) return
-  // One that was replaced before it began never counted.
+  // A version that was replaced before its start date was never valid.
   if (ended <= filledIn.from || (dueAfter(ended, timeOf('SVC-COUNTER.former', { on, at }), [], at)?.day ?? on) < on)
     throw validationError(
       'INVALID',
@@ -103,7 +108,11 @@ function refuseOutOfUse(code: string, version: number, on: string, at: string, w
     )
 }
 
-/** There is one correction. At a counter papers may have been handed over; from a phone, nothing changed means nothing came. @throws DomainError INVALID */
+/**
+ * Rejects an unchanged correction from the app, because the applicant gets only one. At a counter it is allowed, since documents may have
+ * been handed over.
+ * @throws DomainError INVALID
+ */
 function refuseUnchanged({ defined, rows: [first] }: CaseDetail, [taken]: readonly EntryRow[]): void {
   const form = defined.forms[defined.opens.form] ?? {}
   if (
@@ -119,7 +128,10 @@ function refuseUnchanged({ defined, rows: [first] }: CaseDetail, [taken]: readon
   )
 }
 
-/** An item is never decided below its level, which the top agency would do in an installation without that level. @throws DomainError NO_OFFICE */
+/**
+ * Rejects an item that must be decided above the installation's top level. Otherwise the top agency would decide it without authority.
+ * @throws DomainError NO_OFFICE
+ */
 async function refuseAboveServedArea(ctx: Context, { code, version }: CaseDetail['defined'], { parts }: Answers): Promise<void> {
   const chosen = findLife(code, version)?.parts.filter(({ item }) => Array.isArray(parts) && parts.includes(item.code))
   const items = chosen?.map(({ item }) => item) ?? [findItem(code, version) ?? []].flat()
@@ -149,7 +161,7 @@ export const ofApplications: Partial<StepHooks> = {
     if (step !== 'correct') return {}
     const [before, now] = [life.answers['applicant'], said['applicant']]
     refuseUnfit(said, areaCode, on)
-    // Its receipt, its mandate and whoever saw the card were for this person.
+    // The receipt, the mandate and the identity check all belong to the original applicant.
     if (isPerson(before) && isPerson(now) && before.identityNumber !== now.identityNumber)
       throw amiss(
         'applicant',
@@ -175,7 +187,7 @@ export const ofMandates: Partial<StepHooks> = {
       throw amiss('applicant', '未满18岁不能委托，请监护人来办。', 'Nobody under 18 gives a mandate; their guardian applies.')
     return {}
   },
-  /** One that ends stays on the round while originals are held. */
+  /** An ended mandate stays on the home visit list while the agent still has original documents. */
   brings(_ctx, { rows }, step) {
     const last = rows.findLast((row) => row.step === 'takeOriginals' || row.step === 'returnOriginals')
     return Promise.resolve(step === 'settle' ? { holds: last?.step === 'takeOriginals' } : {})

@@ -1,10 +1,13 @@
-/** 办事投诉: whoever has to answer it may read the case it is about meanwhile, if it is the complainant's own; who handled that case is kept out. */
+/**
+ * Service complaints (办事投诉). While a complaint is open, the answering office may read the case it names, which must be the
+ * complainant's own. Staff who handled that case cannot read the complaint.
+ */
 import { type StepHooks, holdsPhone, letLook, numberMeant, readShown } from '#modules/core/cases'
 import { numberInParts } from '#contract/core/cases'
 import { domainError, sql, validationError } from '#platform'
 import { belongsTo, isChosen, peopleIn } from '#procedures'
 
-/** The same for a case of somebody else and for one that does not exist. */
+/** The same error is used for another person's case and for a case that does not exist. */
 const notTheirs = () =>
   validationError(
     'INVALID',
@@ -31,7 +34,7 @@ export const ofComplaints: Partial<StepHooks> = {
     return { handlers, about: { entryId: id, name: `${defined.words.zh}（${numberInParts(number)}）`, organisationId: receivedBy } }
   },
   async moved(ctx, _keys, { life, county, id, closedOn }, [taken]) {
-    // The counter that wrote it down may be the one that is complained of.
+    // Staff cannot withdraw a complaint, because it may be about the counter that recorded it.
     if (taken?.step === 'withdraw' && taken.nodeId !== null)
       throw domainError(
         'NOT_ALLOWED',

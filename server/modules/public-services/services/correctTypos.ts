@@ -1,4 +1,4 @@
-/** 更正笔误: what makes a slip of the pen, and what follows when one is mended. */
+/** Typo correction (更正笔误): which changes count as a typo, and the effects of correcting one. */
 import { type StepHooks, readShown, type CaseDetail } from '#modules/core/cases'
 import { findCertificate, reissue } from '#modules/core/certificates'
 import { type Context, validationError } from '#platform'
@@ -11,14 +11,14 @@ const amiss = (key: string, zh: string, en: string) => validationError('INVALID'
 
 const textOf = (answer: unknown): string => (isPerson(answer) ? answer.name : typeof answer === 'string' ? answer : '')
 
-/** Ten trees and a thousand differ by two characters. */
+/** Extracts the numbers in a text. They must not change: 10 trees and 1000 trees differ by only two characters. */
 const numeralsIn = (text: string): string =>
   text
     .normalize('NFKC')
     .match(/[\d.〇零一二两三四五六七八九十百千万亿壹贰叁肆伍陆柒捌玖拾佰仟]+/g)
     ?.join() ?? ''
 
-/** Does one become the other by so many slips: a character that is wrong, missing or too much, or two neighbours that changed places? */
+/** Checks whether two strings differ by at most `most` edits: a wrong, missing or extra character, or two adjacent characters swapped. */
 function isWithin(one: readonly string[], other: readonly string[], most: number): boolean {
   const at = one.findIndex((character, n) => character !== other[n])
   if (at === -1) return other.length - one.length <= most
@@ -27,7 +27,7 @@ function isWithin(one: readonly string[], other: readonly string[], most: number
   return most > 0 && (restIs(1, 1) || restIs(1, 0) || restIs(0, 1) || (isTurned && restIs(2, 2)))
 }
 
-/** The mended answer, and how it read. @throws DomainError INVALID at the question */
+/** Validates a typo correction and returns the new answer and the old text. @throws DomainError INVALID with the path of the field */
 export async function mendedIn(ctx: Context, whole: CaseDetail, step: string, said: Answers): Promise<Answers> {
   const { defined, life } = whole
   const [key, text] = [textOf(said['slip']), textOf(said['mended']).trim()]
@@ -46,7 +46,7 @@ export async function mendedIn(ctx: Context, whole: CaseDetail, step: string, sa
   const fault = amissIn(key, field, { ...life.answers, ...now }, field.lies === 'back' ? { today: dayOf(ctx.now) } : {})
   if (fault !== undefined) throw amiss('mended', fault.zh, fault.en)
   const isOfChild = key === 'childName' || key === 'childBorn'
-  // Else the second of two applications would become one for another child, and both be granted.
+  // Otherwise a duplicate application could be turned into one for a different child, and both would be granted.
   const [twin] = isOfChild && step === 'mend' ? await forSameChild(ctx, whole) : []
   if (twin !== undefined)
     throw amiss(
@@ -54,14 +54,15 @@ export async function mendedIn(ctx: Context, whole: CaseDetail, step: string, sa
       `另一件（${twin}）也是给这个孩子办的。如果是两个孩子，请撤回写错的那件，重新申请。`,
       `Another case (${twin}) is for this child too. If they are two, withdraw the one that is miswritten and apply anew.`,
     )
-  // A child is found by these together.
+  // These fields together identify a child.
   const child = isOfChild ? { applicant, childName, ...(childBorn !== undefined && { childBorn }) } : {}
   return { miswritten: textOf(before), ...child, ...now }
 }
 
 /**
- * One slip, or two in more than four characters. They are measured against what the applicant said, also in one thing in life, so that no row of slips
- * leads to another name. @throws DomainError INVALID at the question
+ * Allows one edit, or two in a text longer than four characters. It compares with the applicant's original answer, also across a life
+ * event, so that repeated corrections cannot produce a different name.
+ * @throws DomainError INVALID with the path of the field
  */
 export const refuseMoreThanSlip: StepHooks['moved'] = async (ctx, keys, whole, [taken]) => {
   if (taken === undefined || !mendingSteps.includes(taken.step)) return
@@ -79,7 +80,7 @@ export const refuseMoreThanSlip: StepHooks['moved'] = async (ctx, keys, whole, [
   )
 }
 
-/** What was mended in a case, by its questions. */
+/** Returns the corrected answers of a case by field. */
 export const mendsIn = ({ rows }: CaseDetail): Answers =>
   Object.fromEntries(
     rows
@@ -87,7 +88,11 @@ export const mendsIn = ({ rows }: CaseDetail): Answers =>
       .map(({ answers }) => [textOf(answers['slip']), answers[textOf(answers['slip'])]]),
   )
 
-/** The certificate with the slip in it is void. A child has no number that would keep it apart from its twin. @throws DomainError INVALID, WRONG_STATE */
+/**
+ * Reissues the certificate after a correction, which voids the old one. A child has no identity number, so the new name must not match
+ * another case, such as a twin's.
+ * @throws DomainError INVALID, WRONG_STATE
+ */
 export const issueMended: StepHooks['moved'] = async (ctx, _keys, whole, [taken]) => {
   const certificate = taken?.step === 'mendIssued' ? await findCertificate(ctx, whole) : undefined
   if (taken === undefined || certificate === undefined) return

@@ -13,7 +13,10 @@ type Directory = ReturnsOf<typeof contract.listDirectory>
 const hasStaff = isStaffed(sql`g.id`)
 const views = { staffed: hasStaff, unstaffed: sql`not ${hasStaff}`, waiting: sql`g.id in (${agenciesWithStranded})` }
 
-/** Open agencies by area code; in each area the government or centre comes before its departments. @throws DomainError INVALID for a wrong cursor */
+/**
+ * Lists open agencies by area code. In each area the government or centre comes before its departments.
+ * @throws DomainError INVALID for an invalid cursor
+ */
 export async function listDirectory(
   ctx: Context,
   { q, kind, view, id, cursor = '0', limit }: QueryOf<typeof contract.listDirectory>,
@@ -47,7 +50,7 @@ const allHaveReceiver = (level: 'COUNTY' | 'TOWNSHIP') => {
   return sql`exists (select ${offices}) and not exists (select ${offices} and not exists (${receiverOf(sql`general.agency_id`)}))`
 }
 
-/** The counts of the set-up checklist. */
+/** Returns the counts for the set-up checklist. */
 export async function getServiceReadiness(ctx: Context): Promise<ReturnsOf<typeof contract.getServiceReadiness>> {
   const counts = await ctx.get(sql<Omit<ReturnsOf<typeof contract.getServiceReadiness>, 'items'>>`
     select (select count(*)::int from agencies.agency where closed_on is null) as agencies,

@@ -1,4 +1,7 @@
-/** What an office must know of a person's other cases before it grants. Asked of offices alone: whoever types a stranger's number learns nothing. */
+/**
+ * Checks a person's other cases before an office grants an application. It runs only on staff steps, so an applicant who enters another
+ * person's identity number learns nothing.
+ */
 import { casesOfPerson, type StepHooks, type CaseDetail } from '#modules/core/cases'
 import { numberInParts } from '#contract/core/cases'
 import { domainError, type Context, advisoryLock, type RawBuilder, sql } from '#platform'
@@ -9,10 +12,10 @@ import { addDays, dayOf } from '#rules'
 
 const isGranted = sql`k.state in ('GRANTED', 'AT_STATION', 'ISSUED', 'DELIVERED', 'KEPT', 'CHECKING', 'DOUBTED', 'CONFIRMED')`
 
-/** A past case that its sheet calls done. */
+/** SQL condition: an imported past case with the result DONE. */
 const wasDone = sql`starts_with(k.procedure, ${pastCodeOf('')}) and k.state = 'DONE'`
 
-/** The first day that is looked back on. */
+/** Returns the first day of the look-back period. */
 function back({ now }: Context, at: string, what: 'untrue' | 'paid'): string {
   const on = dayOf(now)
   return addDays(on, -timeOf(`SVC-EARLIER.${what}`, { on, at }).n)
@@ -26,23 +29,23 @@ async function numbersOf(ctx: Context, whole: CaseDetail, field: string, which: 
   return found.map(({ number }) => numberInParts(number))
 }
 
-/** Numbers of the other cases of this item, running or granted, that name its child. */
+/** Lists the numbers of other open or granted cases of this item for the same child. */
 export const forSameChild = (ctx: Context, whole: CaseDetail): Promise<string[]> =>
   numbersOf(ctx, whole, 'childName', sql`k.procedure = ${whole.procedure} and (k.closed_on is null or ${isGranted})`)
 
 /**
- * Numbers of the cases that speak against a grant: the same was granted for the same child, deceased or applicant, or the death was certified of the
- * applicant, or of the child that is to be paid for.
+ * Finds the numbers of cases that conflict with a grant. `twins`: the same item was granted for the same child, deceased or applicant.
+ * `deaths`: a death was certified for the applicant, or for the child that a payment is for.
  */
 export async function against(ctx: Context, whole: CaseDetail): Promise<{ twins: string[]; deaths: string[] }> {
   const [field = ''] = subjectOf(whole.life.answers) ?? []
-  // Two heads who grant at the same moment: the second sees the first.
+  // Serialize concurrent grants, so that the second sees the first.
   await advisoryLock(ctx, `grant ${whole.procedure} ${(await ctx.find(hashIn(whole, field)))?.hash.toString('hex')}`)
-  // Money is asked about for longer; anything else only where both ran side by side.
+  // Items that pay money have a longer look-back period. Other items conflict only if both cases were open at the same time.
   const { code = '', pays } = findItem(whole.procedure, whole.version) ?? {}
   const since = pays ? back(ctx, whole.county, 'paid') : whole.openedOn
   const isTwin = sql`c.field = ${field} and k.procedure = ${whole.procedure} and ${isGranted} and coalesce(k.closed_on, 'infinity') >= ${since}`
-  // A sheet names one person: that may be who asked, or the child or deceased.
+  // An imported case names only one person, who may be the applicant, the child or the deceased.
   const isPast = sql`k.procedure = ${pastCodeOf(code)} and ${wasDone} and k.closed_on >= ${since}`
   const twins = await numbersOf(ctx, whole, field, sql`((${isTwin}) or (${isPast}))`)
   const ofApplicant = field === 'applicant' ? [] : await numbersOf(ctx, whole, 'applicant', isPast)
@@ -52,14 +55,17 @@ export async function against(ctx: Context, whole: CaseDetail): Promise<{ twins:
   return { twins: [...new Set([...twins, ...ofApplicant])], deaths }
 }
 
-/** What a head has seen when they say why it is granted all the same; whatever comes later is asked about again. @throws DomainError WRONG_STATE */
+/**
+ * Returns the conflicts that a head overrides with a reason. A later conflict needs a new reason.
+ * @throws DomainError WRONG_STATE if there are none
+ */
 export async function seenAgainst(ctx: Context, whole: CaseDetail): Promise<Answers> {
   const seen = Object.values(await against(ctx, whole)).flat()
   if (seen.length > 0) return { despite: seen.join('、') }
   throw domainError('WRONG_STATE', '没有查到重复的办件，可以直接决定。', 'No other case speaks against it; just decide.')
 }
 
-/** @throws DomainError WRONG_STATE, which takes the step back */
+/** Blocks a grant that has unacknowledged conflicts. @throws DomainError WRONG_STATE, which rolls back the step */
 export const refuseByEarlier: StepHooks['moved'] = async (ctx, _keys, whole, [taken]) => {
   const onPromise = taken?.step === 'accept' && taken.state === 'CHECKING'
   if (!onPromise && taken?.step !== 'grant') return
@@ -79,7 +85,7 @@ export const refuseByEarlier: StepHooks['moved'] = async (ctx, _keys, whole, [ta
   throw domainError('WRONG_STATE', `${why.zh}（${why.numbers.join('、')}）。${zh}。`, `${why.en} (${why.numbers.join(', ')}). ${en}.`)
 }
 
-/** What is still looked back on is not erased: that would open the way to a second payment. @throws DomainError WRONG_STATE */
+/** Blocks erasure during the look-back period, because it would allow a second payment. @throws DomainError WRONG_STATE */
 export const refuseErasing: StepHooks['erased'] = async (ctx, { county, id }) => {
   const { procedure, version, paid, untrue } = await ctx.get(sql<{ procedure: string; version: number; paid: boolean; untrue: boolean }>`
     select procedure, version, (${isGranted} or ${wasDone}) and closed_on >= ${back(ctx, county, 'paid')} as paid,

@@ -1,4 +1,6 @@
-/** A top administrator's changes to the catalogue, from the form or a flat list. They need no second person and usually hold at once. */
+/**
+ * A top administrator's changes to the catalogue, from the form or a flat list. They need no approval and usually take effect immediately.
+ */
 import { hash } from 'node:crypto'
 import type * as contract from '#contract/directory/directory'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
@@ -11,20 +13,20 @@ import { holdWritten } from './versions.ts'
 /** Serialises amendments until the transaction ends. */
 export const lockCatalogue = (ctx: Context) => advisoryLock(ctx, 'amending the catalogue')
 
-/** The latest version of every item but the examples, by code. Read from the table, since another process may just have written one. */
+/** Returns the latest version of every non-example item by code. It reads the table, because another process may just have written one. */
 export async function listLatestItems(ctx: Context): Promise<Map<string, Item>> {
   const stored = await ctx.query(sql<{ item: Item }>`select distinct on (code) item from services.version order by code, version desc`)
   const all = [...itemsOn(dayOf(ctx.now)), ...stored.map(({ item }) => item)]
   return new Map(all.filter(({ example }) => example !== true).map((item) => [item.code, item]))
 }
 
-/** A stored or shipped version of an item. */
+/** Finds a stored or built-in version of an item. */
 export async function findItemVersion(ctx: Context, code: string, version: number): Promise<Item | undefined> {
   const stored = await ctx.find(sql<{ item: Item }>`select item from services.version where code = ${code} and version = ${version}`)
   return stored?.item ?? versionsOf(code).find((item) => item.version === version)
 }
 
-/** The content as the version after `latest`. A part of a 一件事 changes tomorrow, because the versions of those are numbered by day. */
+/** Builds the version after `latest`. A part of a life event (一件事) changes tomorrow, because life event versions are numbered by day. */
 export function nextVersion(content: Item, latest: Item | undefined, today: string): Item {
   const earliest = isPartOfLife(content.code) ? addDays(today, 1) : today
   const from = content.status === 'IN_USE' && latest !== undefined && latest.from > earliest ? latest.from : earliest
@@ -35,11 +37,11 @@ export interface ItemPlan {
   /** The version to write; the latest one when `isChanged` is false. */
   item: Item
   isChanged: boolean
-  /** By the fields of `Item`. */
+  /** Validation errors, each naming a field of `Item`. */
   faults: { field: string; says: LocalizedText }[]
 }
 
-/** @param catalogue from `listLatestItems` @returns a function that says what changes would make of an item, and writes nothing */
+/** Returns a function that previews changes to an item without saving them. @param catalogue from `listLatestItems` */
 export function itemPlanner(catalogue: ReadonlyMap<string, Item>, today: string): (code: string, changes: ItemChanges) => ItemPlan {
   const items = [...catalogue.values()]
   const held = heldAmong(items)
@@ -57,7 +59,7 @@ export function itemPlanner(catalogue: ReadonlyMap<string, Item>, today: string)
   }
 }
 
-/** Stores versions. Call `lockCatalogue` before reading the ones that they follow. @param source shown beside each version */
+/** Stores new versions. Call `lockCatalogue` before reading the previous versions. @param source shown beside each version */
 export async function writeItems(ctx: Context, services: Services, top: Node, items: readonly Item[], source: string): Promise<void> {
   if (items.length === 0) return
   const contentHash = hashOf(items)
@@ -70,7 +72,7 @@ export async function writeItems(ctx: Context, services: Services, top: Node, it
   holdWritten(ctx, services, items)
 }
 
-/** @throws DomainError INVALID, NOT_FOUND, ID_TAKEN, STALE_VERSION */
+/** Creates or changes one item. @throws DomainError INVALID, NOT_FOUND, ID_TAKEN, STALE_VERSION */
 export async function putItem(
   ctx: Context,
   services: Services,

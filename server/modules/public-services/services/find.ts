@@ -1,4 +1,4 @@
-/** Finding items. The catalogue is in memory, and 4,760 rows are looked through in a millisecond or two. */
+/** Catalogue search. The catalogue is in memory, and scanning 4,760 rows takes one or two milliseconds. */
 import type { z } from 'zod'
 import { spell } from '#modules/directory/areas'
 import type { QueryOf } from '#contract/operation'
@@ -34,10 +34,10 @@ export function rowOf(one: Item | Life): Row {
 
 const findableOf = ({ name, about, spelt }: Row): Findable => findable(name, about, spelt)
 const findables = new WeakMap<Row, Findable>()
-/** By the items they were made of, which stay the same until the day or the catalogue changes. */
+/** Rows cached by item array. The array stays the same object until the day or the catalogue changes. */
 const made = new WeakMap<readonly Item[], { all: Row[]; real: Row[] }>()
 
-/** Things in life first. @param withExamples in a demo alone */
+/** Lists the catalogue rows of a day, life events first. @param withExamples true only in demo mode */
 export function rowsOn(day: string, withExamples: boolean): readonly Row[] {
   const items = itemsOn(day)
   let rows = made.get(items)
@@ -50,14 +50,14 @@ export function rowsOn(day: string, withExamples: boolean): readonly Row[] {
   return withExamples ? rows.all : rows.real
 }
 
-/** After every first day. */
+/** A date after every start date. */
 const someDay = '9999-12-31'
 
-/** New items before their first day. */
+/** Lists new items whose start date is still in the future. */
 export const rowsAhead = (day: string): Row[] =>
   itemsOn(someDay).flatMap((item) => (versionsOf(item.code).some(({ from }) => from <= day) ? [] : { ...rowOf(item), status: 'AHEAD' }))
 
-/** The latest version, begun or not, of each item that the catalogue lists on this day for these filters. */
+/** Returns the latest version, including future ones, of each item that matches the filters on this day. */
 export function latestOf(filters: Omit<Query, 'cursor' | 'limit' | 'view'>, day: string, withExamples: boolean): Item[] {
   const latest = new Map(itemsOn(someDay).map((item) => [procedureCodeOf(item.code), item]))
   return search([...rowsAhead(day), ...rowsOn(day, withExamples)], { ...filters, view: 'all' }).flatMap(
@@ -65,7 +65,7 @@ export function latestOf(filters: Omit<Query, 'cursor' | 'limit' | 'view'>, day:
   )
 }
 
-/** What people ask for most; a phone keeps their guides and forms. With the two procedures that are written by hand they are eight. */
+/** The most requested items. Phones cache their guides and forms. Two separately defined procedures bring the total to eight. */
 export const common = [
   'life.birth',
   'service.old-age-allowance',
@@ -89,7 +89,7 @@ export function search(rows: readonly Row[], { q, category, type, level, view }:
   return [...found.filter(({ example }) => !example), ...found.filter(({ example }) => example)]
 }
 
-/** @throws DomainError INVALID for a cursor that was not given out */
+/** Returns one page of rows. @throws DomainError INVALID for a malformed cursor */
 export function pageIn(
   rows: readonly Row[],
   { cursor = '0', limit }: Pick<Query, 'cursor' | 'limit'>,

@@ -1,4 +1,4 @@
-/** The guide 办事指南 of an item, or of one thing in life: papers, fees, times, and where it is done. */
+/** The guide (办事指南) of an item or life event: required documents, fees, time limits and offices. */
 import { listAgencyRecords, listAnswering, receiverOf } from '#modules/directory/agencies'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import type { getItem } from '#contract/public-services/services'
@@ -17,7 +17,7 @@ function sparedBy({ heldBy, issuedBy }: ReturnType<typeof papersOf>[number]): Lo
   return { zh: `${zh}已有，不用交。`, en: `${en} holds it; you need not bring it.` }
 }
 
-/** Residents are not sent to an office without staff: its stand-in is named instead. */
+/** Replaces each unstaffed office with its stand-in, so that residents are not sent there. */
 const withStandIns = (ctx: Context, offices: readonly Omit<Guide['offices'][number], 'receives' | 'decides'>[]) =>
   Promise.all(
     offices.map(async (office) => {
@@ -48,7 +48,7 @@ async function officesIn(ctx: Context, area: string, items: readonly Item[]): Pr
   }))
 }
 
-/** @param code `service.…` or `life.…` @throws DomainError NOT_FOUND */
+/** Builds the guide. @param code `service.…` or `life.…` @throws DomainError NOT_FOUND */
 export async function guideOf(
   ctx: Context,
   code: string,
@@ -80,7 +80,7 @@ export async function guideOf(
     links: each(({ links = [] }) => links).map((link) => specialLinks.words[link]),
     deliveries: each((item) => item.deliveries).map((way) => deliveries.words[way]),
     results: items.flatMap(({ result }) => result?.name ?? []),
-    // What is still done in the county town is done in one journey.
+    // Parts that still need a visit to the county town share the same trips.
     trips: { before: items.reduce((sum, { trips }) => sum + trips.before, 0), now: Math.max(0, ...items.map(({ trips }) => trips.now)) },
     parts: isLife ? items.map(({ code: part, name }) => ({ code: procedureCodeOf(part), name })) : [],
     offices: area === undefined ? [] : await officesIn(ctx, area, items),

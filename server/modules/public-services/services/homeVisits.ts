@@ -1,6 +1,6 @@
 /**
- * 上门清单: the houses at which the agent of a station has something to do. Nothing of it is stored: it is read from visits that were asked for, from mandates
- * that name a house, and from the cases of those who gave them. Nothing says where the agent was, or when.
+ * The home visit list (上门清单) of a station's agent. It is not stored, but derived from requested visits, mandates with an address, and
+ * the cases of the people who gave them. The agent's location and visit times are not tracked.
  */
 import { andSucceeded } from '#modules/directory/agencies'
 import { type StepHooks, listedIn, listHeld, refuseTooMany } from '#modules/core/cases'
@@ -19,12 +19,12 @@ interface Found extends Pick<Errand, 'id' | 'errand' | 'due'> {
   procedure: string
   version: number
   state: string
-  /** The case that names the house: itself, or the mandate of the same person. */
+  /** The case that has the address: this case, or the same person's mandate. */
   housedBy: string
   name: string | null
 }
 
-/** States of a service that wait for papers of its applicant. */
+/** States in which a service case waits for documents from its applicant. */
 const lackingPapers = ['CORRECTING', 'DEFICIENT', 'AWAITING']
 
 const findErrands = (ctx: Context, { id }: Node): Promise<Found[]> =>
@@ -55,7 +55,7 @@ const findErrands = (ctx: Context, { id }: Node): Promise<Found[]> =>
 
 const text = (answer: unknown): string => (typeof answer === 'string' ? answer : '')
 
-/** What is asked for, missing or held, in the words of whoever said so. */
+/** Describes the requested help, the missing documents or the originals to return, as they were entered. */
 function whatOf({ errand, state, procedure, version }: Found, said: Answers): LocalizedText {
   if (errand === 'COLLECT' && state !== 'CORRECTING') {
     const { options = {} } = findProcedure(procedure, version)?.forms['apply']?.['lacking'] ?? {}
@@ -85,7 +85,7 @@ export async function listRound(ctx: Context, keys: Keys, station: Node): Promis
     .toSorted((a, b) => byHouse.compare(a.house, b.house) || byHouse.compare(a.errand, b.errand))
 }
 
-/** One account does not fill the round of a village. @throws DomainError INVALID */
+/** Limits pending requests per account, so that one user cannot fill a village's visit list. @throws DomainError INVALID */
 export async function refuseFlood(ctx: Context, procedure: string): Promise<void> {
   const asked = (await listHeld(ctx, procedure)).filter(({ state }) => state === 'ASKED')
   refuseTooMany(asked, (most) => ({
@@ -103,7 +103,10 @@ export const ofHomeVisits: Partial<StepHooks> = {
 
 const mostNamed = 4
 
-/** One line on 今天: papers to collect and originals to give back wait for no office, and would stand nowhere else. */
+/**
+ * Returns one summary task for the Today page (今天). Collecting documents and returning originals create no case tasks, so they would not
+ * appear otherwise.
+ */
 export const roundToGo: TasksOf = async (ctx, keys) => {
   const { post } = ctx.caller
   if (post?.node.kind !== 'STATION' || !holds(post.role, 'handle:case')) return []

@@ -1,4 +1,6 @@
-/** Services 政务服务: the catalogue of items, and what their cases need beside the engine: who may apply, mandates, and the parts of one thing in life. */
+/**
+ * Government services (政务服务): the item catalogue, and the rules it adds to the case engine for applications, mandates and life events.
+ */
 import { caseStepsHook } from '#modules/core/cases'
 import type { Module } from '#platform'
 import { ofApplications, ofMandates } from './application.ts'

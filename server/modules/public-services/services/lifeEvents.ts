@@ -1,4 +1,6 @@
-/** One thing in life 一件事: once it is accepted, each of its items is begun as soon as it can be, and it is done when each has its answer. */
+/**
+ * Life events (一件事). After acceptance, each item starts as soon as its prerequisites are met. The life event ends when all are decided.
+ */
 import { randomUUID } from 'node:crypto'
 import { letLook, moveByItself, openFrom, readCaseDetail, type CaseDetail } from '#modules/core/cases'
 import { addJob, type Context, type Job, type Projection, type Services, sql } from '#platform'
@@ -8,17 +10,17 @@ import { type Item, type Part, procedureCodeOf } from '#procedures/services'
 import { dayOf } from '#rules'
 import { mendsIn } from './correctTypos.ts'
 
-/** Those that were asked for. */
+/** Lists the parts that the applicant selected. */
 const partsIn = ({ procedure, version, life }: CaseDetail): Part[] =>
   findLife(procedure, version)?.parts.filter(({ item }) => (life.answers['parts'] as string[]).includes(item.code)) ?? []
 
-/** The item of a case, or those of one thing in life. */
+/** Lists the item of a service case, or the selected items of a life event. */
 export const itemsIn = (whole: CaseDetail): Item[] =>
   [findItem(whole.procedure, whole.version) ?? partsIn(whole).map(({ item }) => item)].flat()
 
 const name = 'services.advanceLives'
 
-/** A job, since no department may read the case of another. */
+/** Queues a job to advance affected life events. It must be a job, because a department cannot read another department's case. */
 export const tellLives: Projection = {
   name: 'services.tellLives',
   listens: ['cases.case.moved'],
@@ -32,7 +34,7 @@ export const tellLives: Projection = {
       where k.id = any(${ids}::uuid[]) and l.state = 'RUNNING'`)
     for (const one of running) await addJob(ctx, name, one)
   },
-  // What was begun stays.
+  // A rebuild does not undo parts that have started.
   async reset() {},
   refills: true,
 }
@@ -54,7 +56,7 @@ async function advance(ctx: Context, keys: Services, whole: CaseDetail): Promise
     const found = begun.find(({ procedure }) => procedure === procedureCodeOf(code))
     return found && findProcedure(found.procedure, found.version)?.states[found.state]
   }
-  /** Codes of the parts that nobody waits for any more. */
+  /** Codes of the parts that have ended or can never start. */
   const over = new Set<string>()
   for (const { item, after } of parts) {
     const state = stands(item.code)
@@ -68,7 +70,10 @@ async function advance(ctx: Context, keys: Services, whole: CaseDetail): Promise
   await moveByItself(ctx, keys, whole, 'finish', randomUUID(), left.length === 0 ? {} : { notBegun: left.join('、') })
 }
 
-/** Its department is told only what it asks itself, and need not accept it again. @param begun the items before it: what was mended there holds here */
+/**
+ * Opens the case for one part. Its department gets only the answers that its form asks for, and need not accept it again.
+ * @param begun the earlier parts, whose typo corrections also apply here
+ */
 async function begin(ctx: Context, keys: Services, whole: CaseDetail, item: Item, begun: readonly { id: string }[]): Promise<void> {
   const defined = findProcedure(procedureCodeOf(item.code), item.version)
   if (defined === undefined) throw new Error(`no item ${item.code} ${item.version}`)

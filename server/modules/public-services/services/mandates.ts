@@ -1,4 +1,4 @@
-/** 帮办代办: a station acts for somebody who is not there only within a mandate of theirs, and each time it does, their log says so. */
+/** Mandates (帮办代办). A station may act for an absent resident only within their mandate, and each action is logged in that mandate. */
 import { randomUUID } from 'node:crypto'
 import { andSucceeded } from '#modules/directory/agencies'
 import { type StepHooks, moveByItself, readCaseDetail, type CaseDetail } from '#modules/core/cases'
@@ -7,11 +7,14 @@ import { type Context, type Services, sql, validationError } from '#platform'
 import { isPerson, stateOf } from '#procedures'
 import { itemsIn } from './lifeEvents.ts'
 
-/** It held on the day of the act and has not been ended since: a device can say any day, and what has ended takes no line in its log. */
+/**
+ * Checks that a mandate was valid on the day of the action and is still in force. A device can claim any date, and an ended mandate accepts
+ * no log entries.
+ */
 const heldOn = ({ rows, life }: CaseDetail, day: string): boolean =>
   stateOf(life) === 'IN_FORCE' && rows.some(({ step, on }) => step === 'agree' && on <= day) && day <= String(life.answers['until'])
 
-/** @throws DomainError INVALID with what is lacking */
+/** Returns the applicant's mandate that covers this case. @throws DomainError INVALID with the reason if there is none */
 async function mandateFor(
   ctx: Context,
   keys: Pick<Services, 'secrets'>,
@@ -48,7 +51,7 @@ async function mandateFor(
 
 export const actByMandate: StepHooks['moved'] = async (ctx, keys, whole, added) => {
   const [opening] = whole.rows
-  // The parts of one thing in life are begun by the platform.
+  // The platform opens the parts of a life event, so they do not count as uses of the mandate.
   const isOpened = added.length === 0 && whole.life.answers['life'] === undefined
   const act = isOpened ? opening : added.find(({ side, nodeId }) => side === 'citizen' && nodeId !== null)
   if (act === undefined || act.nodeId === null || !whole.rows.some(({ answers }) => answers['mandated'] === true)) return

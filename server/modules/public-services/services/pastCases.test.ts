@@ -1,6 +1,6 @@
 /**
- * Given a county's civil affairs office with years of closed cases in a sheet, some rows bad: what is brought in, and all that does not follow from it.
- * PAST_ROWS=50000 makes it the sheet of docs/benchmarks.md.
+ * Tests the import of a civil affairs office's closed cases from a spreadsheet with some bad rows, and that it has no side effects.
+ * PAST_ROWS=50000 gives the spreadsheet used in docs/benchmarks.md.
  */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -35,7 +35,7 @@ beforeAll(async () => {
 })
 afterAll(() => testApp.close())
 
-/** Of somebody nobody can be: no place has this code. */
+/** Builds an identity number that no real person has, because its area code is not used. */
 function identityOf(n: number): string {
   const digits = `530000${addDays('1930-01-01', Math.floor(n / 1000)).replaceAll('-', '')}${String(n % 1000).padStart(3, '0')}`
   return `${digits}${checkCharacter(digits)}`
@@ -43,7 +43,7 @@ function identityOf(n: number): string {
 
 type Cells = Record<keyof typeof pastColumns, Cell>
 
-/** The first was closed today, the others in ten years before. */
+/** Builds a valid row. Row 0 was closed today, and the others within the last ten years. */
 const good = (n: number): Cells => ({
   former: `民〔2019〕${n}号`,
   item: '高龄津贴',
@@ -92,7 +92,7 @@ const find = async ({ person, organisationId }: Desk, query: { q?: string; area?
   (await person.call(cases.listCases, { params: { organisationId }, query: { view: 'all', ...query } })).items
 const first = randomUUID()
 
-test('tried, each bad row is told with its column and what to do, and nothing is written', { timeout }, async () => {
+test('a dry run reports each bad row with its column and a remedy, and saves nothing', { timeout }, async () => {
   const verdicts = await send(at.head, sheet, { trial: true })
   expect(tally(verdicts)).toEqual({ added: size - bad, wrong: bad })
   for (const [n, [, column, says = ''] = []] of badAt)
@@ -102,7 +102,7 @@ test('tried, each bad row is told with its column and what to do, and nothing is
   expect(await counted('cases.case')).toBe(0)
 })
 
-test('broken off, sent twice at once, and mended: every case is there once', { timeout }, async () => {
+test('interrupted, concurrent and corrected imports create each case exactly once', { timeout }, async () => {
   const events = await counted('platform.event')
   const begun = sheet.slice(0, 100)
   const both = await Promise.all([1, 2].map(() => send(at.head, begun, { batchId: first })))
@@ -113,11 +113,11 @@ test('broken off, sent twice at once, and mended: every case is there once', { t
   const other = await send(at.head, rowsOf([{ ...good(0), name: '别人' }]))
   expect(other[0]?.faults[0]?.says.zh).toContain('内容不同')
   expect([await counted('cases.case'), await counted('cases.packed'), await counted('cases.entry')]).toEqual([size, size, 0])
-  // Messages, links and counters all follow from events.
+  // No new events means no messages, rating links or counter updates.
   expect(await counted('platform.event')).toBe(events)
 })
 
-test('it is found by former number, name, identity number and place, and says how it came', async () => {
+test('an imported case is found by former number, name, identity number and area, and shows its source', async () => {
   for (const query of [{ q: '民〔2019〕0号' }, { q: '阿依.木' }, { q: identityOf(0) }, { area: village }])
     expect(await find(at.officer, query)).toMatchObject([{ name: '阿依·木呷', words: { zh: '高龄津贴' }, due: null, late: false }])
   const caseId = (await find(at.government, { q: '民〔2019〕0号' }))[0]?.id ?? ''
@@ -136,7 +136,7 @@ test('it is found by former number, name, identity number and place, and says ho
   expect(receipt.code).toBe('NOT_FOUND')
 })
 
-test('no number counts it, though it was closed today; nobody has it to do, and nobody opens one by hand', async () => {
+test('an imported case is in no statistics or task list, even if closed today, and cannot be opened manually', async () => {
   const { person, organisationId } = at.head
   const { systems } = await person.call(countCases, { params: { organisationId } })
   expect(systems.flatMap(({ figures }) => Object.values(figures)).filter((n) => n !== 0)).toEqual([])
@@ -149,7 +149,7 @@ test('no number counts it, though it was closed today; nobody has it to do, and 
   expect(refused.code).toBe('NOT_ALLOWED')
 })
 
-test('a township brings in any item, but of its own villages only', async () => {
+test('a township can import any item, but only for its own villages', async () => {
   const rows = rowsOf([
     { ...good(1), item: '城乡居民医保参保登记' },
     { ...good(2), place: '金河镇' },
@@ -157,7 +157,7 @@ test('a township brings in any item, but of its own villages only', async () => 
   expect((await send(at.chief, rows)).map(({ verdict }) => verdict)).toEqual(['added', 'wrong'])
 })
 
-test('a sheet is taken back by its own office, with a case that was erased meanwhile; both are audited', { timeout }, async () => {
+test('only the importing office can undo an import, including erased cases; import and undo are audited', { timeout }, async () => {
   const { person, organisationId } = at.head
   const caseId = (await find(at.head, { q: '民〔2019〕2号' }))[0]?.id ?? ''
   await person.call(cases.eraseCase, { params: { organisationId, caseId }, purpose: '本人要求删除' })
@@ -176,7 +176,7 @@ test('a sheet is taken back by its own office, with a case that was erased meanw
   expect(audited).toEqual(['services.putPastCases', 'services.undoPastSheet'].map((operation) => ({ operation, rows: size - bad })))
 })
 
-test('what a sheet says was paid within the year speaks against a second grant, and is not erased; what is older or was refused does not', async () => {
+test('an imported payment within the last year blocks a second grant and erasure; older and rejected cases do not block a grant', async () => {
   const recent = { receivedOn: addDays(today, -40), closedOn: addDays(today, -30), result: '办结' }
   const long = { receivedOn: addDays(today, -400), closedOn: addDays(today, -366) }
   const said = [recent, { ...recent, ...long }, { ...recent, result: '不予批准' }]

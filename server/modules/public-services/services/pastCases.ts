@@ -1,4 +1,7 @@
-/** Past cases from a sheet: each row is judged against the catalogue, the office's area and what was brought in before; the good ones become closed cases. */
+/**
+ * Imports past cases from a spreadsheet. Each row is validated against the catalogue, the office's area and earlier imports. Valid rows
+ * become closed cases.
+ */
 import { randomUUID } from 'node:crypto'
 import { alreadyIn, bringIn, type Closed, takeAway } from '#modules/core/cases'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
@@ -21,18 +24,18 @@ type Verdicts = ReturnsOf<typeof contract.putPastCases>['verdicts']
 
 interface Place {
   code: string
-  /** With the township before a village. */
+  /** A village's name is prefixed with its township. */
   name: string
 }
 
-/** Things by each of the names they go by. */
+/** Indexes values by each of their normalized names and returns a look-up function. */
 function byNames<Thing>(things: readonly Thing[], namesOf: (thing: Thing) => string[]): (typed: string) => Thing[] {
   const named = new Map<string, Thing[]>()
   for (const thing of things) for (const name of new Set(namesOf(thing).map(plain))) named.set(name, [...(named.get(name) ?? []), thing])
   return (typed) => named.get(plain(typed)) ?? []
 }
 
-/** Counties, townships and villages of the office's area: by code, by name, or with the name of what is above them before it. */
+/** Builds a look-up for the counties, townships and villages in the office's area: by code, by name, or by parent name plus name. */
 async function placesOf(ctx: Context, office: Node): Promise<(typed: string) => Place[]> {
   const areas = await ctx.query(sql<Place & { own: string[]; above: string[] }>`
     select a.code, case when a.level = 'VILLAGE' then p.short_name else '' end || a.short_name as name,
@@ -42,14 +45,17 @@ async function placesOf(ctx: Context, office: Node): Promise<(typed: string) => 
   return byNames(areas, ({ code, own, above }) => [code, ...['', ...above].flatMap((before) => own.map((name) => before + name))])
 }
 
-/** Items by code or by any name they ever had, also those that are no longer offered. */
+/** Builds a look-up for items by code or by any current or former name, including items that are no longer offered. */
 const itemsNamed = (today: string, withExamples: boolean): ((typed: string) => Item[]) =>
   byNames(
     itemsOn(today).filter(({ example }) => withExamples || example !== true),
     ({ code, basicCode = code }) => [code, basicCode, ...versionsOf(code).map(({ name }) => name.zh)],
   )
 
-/** What a row says of an item and a place, or why that is not this office's to say. A counter for all matters has received every item. */
+/**
+ * Returns a function that resolves a row's item and area, and checks that this office may import them. An office for all matters may import
+ * every item.
+ */
 async function judgeAt(ctx: Context, office: Node, withExamples: boolean) {
   const itemsCalled = itemsNamed(dayOf(ctx.now), withExamples)
   const placesCalled = await placesOf(ctx, office)
@@ -83,7 +89,7 @@ const differs = faultAt(
   'This number was brought in with other contents. If those were wrong, take that sheet back first',
 )
 
-/** @throws DomainError ID_TAKEN when the sheet is another office's */
+/** Imports rows, or only validates them if `trial` is set. @throws DomainError ID_TAKEN if the sheet belongs to another office */
 export async function putPastCases(
   ctx: Context,
   services: Pick<Services, 'secrets' | 'demo'>,
@@ -102,7 +108,7 @@ export async function putPastCases(
     return { faults, closed: isGood ? closedOf(ctx, row, item, place, { entryId: sheetId, name, organisationId: office.id }) : undefined }
   })
   const good = judged.flatMap(({ closed }) => closed ?? [])
-  // Two who send the same rows at once: the second sees those of the first.
+  // Serialize concurrent imports, so that the second sees the rows of the first.
   if (!trial) await advisoryLock(ctx, `past cases ${office.id}`)
   const before = await alreadyIn(ctx, services, office, good)
   const known = new Map(good.map((closed, n) => [closed, before[n]]))
@@ -122,7 +128,7 @@ export async function putPastCases(
   })
 }
 
-/** The case of a good row. Its time line: the two days that the sheet gives, and today. */
+/** Builds the case for a valid row, with three entries: received, closed, and imported today. */
 function closedOf(
   ctx: Context,
   row: PastRow,
@@ -153,7 +159,7 @@ export const listPastSheets = (ctx: Context, office: Node) =>
 
 const undoneAtOnce = 2000
 
-/** Deletes up to `most` of its cases, and with the last the sheet. @returns how many are left */
+/** Deletes up to `most` cases of an import, and the sheet's row after the last one. @returns the number of cases left */
 export async function undoPastSheet(ctx: Context, office: Node, sheetId: string, most = undoneAtOnce): Promise<number> {
   await advisoryLock(ctx, `past cases ${office.id}`)
   const gone = await takeAway(ctx, office, sheetId, most)

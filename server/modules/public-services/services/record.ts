@@ -1,4 +1,4 @@
-/** An item as officials read it: all its elements, and its versions with what each changed. */
+/** The officials' view of an item: all its fields, and its versions with their changes. */
 import type { getItemRecord } from '#contract/public-services/catalogue'
 import type { ReturnsOf } from '#contract/operation'
 import { type Context, DomainError, sql } from '#platform'
@@ -19,7 +19,10 @@ import {
 } from '#procedures/services'
 import { dayOf } from '#rules'
 
-/** Later versions come from the table: whoever has just agreed to one sees it, whichever process answers. @throws DomainError NOT_FOUND */
+/**
+ * Loads an item's record. Stored versions are read from the table, so that an approver sees a new one on any process.
+ * @throws DomainError NOT_FOUND
+ */
 export async function recordOf(ctx: Context, procedureCode: string, withExamples: boolean): Promise<ReturnsOf<typeof getItemRecord>> {
   const code = /^service\.(.+)$/.exec(procedureCode)?.[1] ?? ''
   const stored = await ctx.query(sql<{ item: Item; source: string | null }>`

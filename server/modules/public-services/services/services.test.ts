@@ -1,4 +1,7 @@
-/** Given a village station, its township and the county's departments: items of each kind from the form to the result, and what can go wrong on the way. */
+/**
+ * Tests each kind of service item from application to result, including failures, with a village station, its township and county
+ * departments.
+ */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { closeAgency } from '#contract/directory/agencies'
@@ -49,7 +52,7 @@ beforeAll(async () => {
 afterAll(() => testApp.close())
 
 let made = 0
-/** Somebody nobody can be: no place has this code. */
+/** Builds a person with an identity number that no real person has, because its area code is not used. */
 function person(name: string, born = '19400102') {
   const digits = `530000${born}${String((made += 1)).padStart(3, '0')}`
   return { name, identityNumber: `${digits}${checkCharacter(digits)}`, phone: '' }
@@ -86,7 +89,7 @@ async function goTo(day: string) {
 describe('the catalogue', () => {
   const find = async (q: string) => (await testApp.stranger.call(listItems, { query: { q } })).items.map(({ code }) => code)
 
-  test('an item is found by its name, its pinyin and its initials; examples only in a demo', async () => {
+  test('an item is found by name, pinyin and initials, and examples are hidden outside demo mode', async () => {
     for (const q of ['高龄', 'gaolingjintie', 'gljt', "gao'ling jin’tie"]) expect((await find(q))[0]).toBe(allowance)
     expect(await find('示例')).toEqual([])
     expect((await testApp.stranger.call(listItemForms, { query: { limit: 2 } })).items[0]).toMatchObject({
@@ -95,7 +98,7 @@ describe('the catalogue', () => {
     })
   })
 
-  test('the guide says what need not be brought and why, and where to go', async () => {
+  test('the guide lists the offices, and the documents that are not needed with the reason', async () => {
     const { papers, offices } = await testApp.stranger.call(getItem, { params: { code: 'life.birth' }, query: { area: village } })
     const spared = Object.fromEntries(papers.map(({ key, spared: why }) => [key, why?.zh]))
     expect(spared).toMatchObject({ 'identity-card': '公安部门已有，不用交。', 'birth-certificate': expect.stringContaining('会出具') })
@@ -104,8 +107,8 @@ describe('the catalogue', () => {
   })
 })
 
-describe('an item that takes its time', () => {
-  test('is received at the station, accepted, examined, decided by another and handed over in the village', async () => {
+describe('an application', () => {
+  test('is received at the station, accepted, examined, decided by a second person and delivered in the village', async () => {
     const id = await at.station.open(allowance, forAllowance({ delivery: 'STATION' }), village)
     await at.window.take(id, 'accept')
     expect(await at.civil.waiting()).toContain('高龄津贴：已受理，审查中')
@@ -121,7 +124,7 @@ describe('an item that takes its time', () => {
     expect(systems.find(({ code }) => code === 'services')?.figures).toMatchObject({ opened: 1, closed: 1, open: 0 })
   })
 
-  test('goes to the office above when its station is closed, whether it waits there already or comes later', async () => {
+  test('moves to the successor of a closed station, whether it reaches the station before or after the closure', async () => {
     const other = '532530102202'
     const [station, centre] = [await deskAt(testApp, '旧站', other), at.window]
     const ids = [await station.open(allowance, forAllowance({ delivery: 'STATION' }), other)]
@@ -143,7 +146,7 @@ describe('an item that takes its time', () => {
     expect(items.filter(({ id }) => id === early)).toHaveLength(1)
   })
 
-  test('when its time is extended, the applicant is told and has a paper with the reason and the new day', async () => {
+  test('whose deadline is extended gives the applicant a notification and a document with the reason and new date', async () => {
     const answers = { applicant: person('王小四'), businessName: '小四理发店', premises: '村口', delivery: 'ELECTRONIC', promise: false }
     const { id } = await apply('service.public-hygiene', answers)
     await at.window.take(id, 'accept')
@@ -156,14 +159,14 @@ describe('an item that takes its time', () => {
     await at.health.take(id, 'stop', { reason: '不开了' })
   })
 
-  test('is done on the spot where the item is instant', async () => {
+  test('for an instant item is completed immediately', async () => {
     const id = await at.station.open('service.residence-proof', { applicant: person('白\u{30edd}'), purpose: '孩子入学' }, village)
     await at.station.take(id, 'issue')
     expect(await lastPaper(at.station, id), 'a letter that no font has').toContain('白[U+30EDD]')
     expect(await read(at.station, id)).toMatchObject({ end: 'done', entries: [{}, { paper: { zh: '在本村居住情况证明' } }] })
   })
 
-  test('granted on a promise, it is revoked when that was untrue', async () => {
+  test('granted on a promise is revoked if the promise was false', async () => {
     const answers = { applicant: person('王小二'), goods: '米线', premises: '村口', delivery: 'ELECTRONIC', promise: true }
     const { id } = await apply('service.food-stall-filing', answers)
     await at.window.take(id, 'accept')
@@ -179,7 +182,7 @@ describe('an item that takes its time', () => {
     await at.window.take(again.id, 'stop', { reason: '不再经营' })
   })
 
-  test('a clerk stands aside in a case of their family, and a colleague has it', async () => {
+  test('goes to a colleague when the clerk recuses', async () => {
     const { id } = await apply(allowance, forAllowance())
     await at.window.take(id, 'recuse')
     expect(await at.window.refused(id, 'accept')).toContain('回避')
@@ -188,7 +191,7 @@ describe('an item that takes its time', () => {
     await at.colleague.take(id, 'stop', { reason: '申请人已经去世' })
   })
 
-  test('of somebody who has died is ended by the office, with the reason on paper', async () => {
+  test('of a deceased applicant is stopped by the office, with the reason in a document', async () => {
     const id = await at.station.open(allowance, forAllowance(), village)
     await at.window.take(id, 'accept')
     await at.civil.take(id, 'stop', { reason: '申请人已于3月1日去世' })
@@ -196,7 +199,7 @@ describe('an item that takes its time', () => {
     expect(await read(at.station, id)).toMatchObject({ end: 'withdrawn', waitsFor: [], certified: false })
   })
 
-  test('takes its scans out of the clerk’s own space, which would be full after thirty cases of eighty pages', async () => {
+  test("releases its scans from the clerk's storage quota", async () => {
     const page = () => ({ params: { fileId: randomUUID() }, query: { name: '1.pdf' }, body: Buffer.from('%PDF-1.4\n%%EOF') })
     const { id: fileId, name, mediaType } = await at.station.person.call(putFile, page())
     await testApp.inside((ctx) => ctx.query(sql`update platform.file set bytes = 2 ^ 31 where id = ${fileId}`))
@@ -205,7 +208,7 @@ describe('an item that takes its time', () => {
     await at.station.person.call(putFile, page())
   })
 
-  test('is not opened for a child without a guardian, nor for the dead by themselves, nor sent to a station that was not named', async () => {
+  test('is rejected for a minor without a guardian, an applicant named as the deceased, or station delivery without a village', async () => {
     const child = person('李小宝', '20150102')
     const parent = person('李阿爸')
     const refused = async (procedure: string, answers: object, area?: string) =>
@@ -223,7 +226,7 @@ describe('an item that takes its time', () => {
   })
 })
 
-test('a department’s own system, down when the case came, finds it afterwards, reads it whole and answers; nobody types twice', async () => {
+test('a department system that missed the webhook can list, read and decide the case, with separation of duties', async () => {
   const register = async ({ person: head, organisationId: agencyId }: Desk) => {
     const params = { agencyId, partnerId: randomUUID() }
     const { keys } = await head.call(partners.putPartner, { params, body: { name: '业务系统', kind: 'DEPARTMENT', webhook: nowhere } })
@@ -251,11 +254,11 @@ test('a department’s own system, down when the case came, finds it afterwards,
   expect((await testApp.stranger.refusal(partners.moveGivenCase, step('grant', { amount: 5000 }, 'M017', 3))).code).toBe('SAME_PERSON')
   expect((await testApp.stranger.refusal(partners.moveGivenCase, step('withdraw', {}, 'M001', 3))).code).toBe('WRONG_STATE')
   const granted = step('grant', { amount: 5000 }, 'M001', 3)
-  // Whatever staff number it gives: not by the same key, another of the same holder, or that holder's own hand.
+  // With any staff number, the examiner cannot decide: not with the same key, another key of the same holder, or the holder's account.
   for (const { secret: key } of [system, await register(at.civilHead)])
     expect((await testApp.stranger.refusal(partners.moveGivenCase, { ...granted, secret: key })).code).toBe('SAME_PERSON')
   expect(await at.civilHead.refused(caseId, 'grant', { amount: 5000 })).toContain('另一个人')
-  // Nor by the key of a head who has left, or of one above, who decides nothing here at a desk.
+  // The key of a former head is also rejected, as is the key of a superior head, who could not decide this case in person.
   const [gone, mayor] = [
     await deskAt(testApp, '前局长', county, 'CIVIL_AFFAIRS', 'AGENCY_HEAD'),
     await deskAt(testApp, '常务副县长', county, undefined, 'AGENCY_HEAD'),
@@ -274,7 +277,7 @@ test('a department’s own system, down when the case came, finds it afterwards,
   expect(await own(caseId)).toMatchObject({ end: 'done', entries: { length: 4 } })
 })
 
-test('a complaint goes to the bureau, which may then read the case; its office learns nothing, and the prefecture reviews', async () => {
+test('a service complaint lets the bureau read the case, is hidden from the handling office, and is reviewed by the prefecture', async () => {
   const [bureau, above] = [await deskAt(testApp, '县政务', county, 'ANY'), await deskAt(testApp, '州政务', '532500000000', 'ANY')]
   const hidden = async ({ person: who, organisationId }: Desk, caseId: string) =>
     (await who.refusal(cases.getCase, { params: { organisationId, caseId } })).code
@@ -307,14 +310,14 @@ test('a complaint goes to the bureau, which may then read the case; its office l
   await at.window.take(others.id, 'stop', { reason: '不办了' })
 })
 
-describe('what an attack found', () => {
+describe('abuse prevention', () => {
   const byKey = (caseId: string, key: string, step: string, answers: Record<string, unknown>, seen: number) => ({
     params: { caseId, entryId: randomUUID() },
     secret: key,
     body: { step, answers, official: step, seen },
   })
 
-  test('nobody grants themselves anything: not on a promise, and not by the key of a system', async () => {
+  test('staff cannot grant their own application, on a promise or through a partner key', async () => {
     const stall = { applicant: person('罗窗口'), goods: '米线', premises: '村口', delivery: 'ELECTRONIC', promise: true }
     const licence = await at.window.open('service.food-stall-filing', stall, village)
     expect(await at.window.refused(licence, 'accept')).toContain('本人的办件')
@@ -330,7 +333,7 @@ describe('what an attack found', () => {
     expect(refusal.code).toBe('SAME_PERSON')
   })
 
-  test('the office is told that nobody has seen who asks, also after a correction, which cannot change the person', async () => {
+  test('an online applicant stays marked as unverified after a correction, which cannot change the applicant', async () => {
     const answers = forAllowance()
     const { id: caseId } = await apply(allowance, answers)
     await at.window.take(caseId, 'return', { what: '账号不对' })
@@ -344,7 +347,7 @@ describe('what an attack found', () => {
     expect((await read(at.window, caseId)).entries.map((entry) => entry.answers['unproven'])).toEqual(['SAID', undefined, 'SAID'])
   })
 
-  test('what was granted is shown beside the same application; a department cannot join itself to a case', async () => {
+  test('a granted case is shown beside its duplicate, and a department cannot gain access by resubmitting a case', async () => {
     const answers = forAllowance()
     const first = await at.station.open(allowance, answers, village)
     const body = { ...opening(allowance, answers), deviceAt: new Date().toISOString() }
@@ -358,7 +361,7 @@ describe('what an attack found', () => {
     expect((await read(at.window, second.id)).alike).toEqual([(await read(at.window, first)).number])
   })
 
-  test('the same application on three channels is granted once, also by two heads at one moment, unless one says why it is another', async () => {
+  test('one application on three channels is granted once, even concurrently, unless the head gives a reason', async () => {
     const applicant = person('李老根')
     const ids = [
       (await apply(allowance, forAllowance({ applicant }))).id,
@@ -380,7 +383,7 @@ describe('what an attack found', () => {
     expect((await at.chief.person.refusal(cases.eraseCase, erasing)).detail).toContain('核对期')
   })
 
-  test('one child is certified once, whichever parent asks; its twin is another child', async () => {
+  test('a child gets one birth certificate whichever parent applies, and a twin gets their own', async () => {
     const examined = async (applicant: object, childName: string) => {
       const id = await at.station.open(
         'service.birth-certificate',
@@ -407,7 +410,7 @@ describe('what an attack found', () => {
     expect(items.map(({ id }) => id).toSorted()).toEqual([first, byFather].toSorted())
   })
 
-  test('what cannot be is refused at its question', async () => {
+  test('impossible answers are rejected with the path of their field', async () => {
     const died = { applicant: person('李大'), deceased: person('李老爹'), diedOn: '1926-03-01', delivery: 'WINDOW' }
     const born = { applicant: person('李大'), childName: '甲', childBorn: today(), childSex: 'MALE', delivery: 'WINDOW' }
     for (const [key, procedure, answers] of [
@@ -419,7 +422,7 @@ describe('what an attack found', () => {
       expect((await refusedAt(at.window, opening(procedure, answers)))?.path).toBe(`body.answers.${key}`)
   })
 
-  test('counters join by what a case says now, however it was typed; whom a correction took out does not find it', async () => {
+  test('counter duplicates are matched on current, normalized answers, and a name removed by a correction is not searchable', async () => {
     const applicant = person('岩温·罕')
     const id = await at.station.open(allowance, forAllowance({ applicant, by: 'FAMILY', proxy: person('玉代办') }), village)
     await at.window.take(id, 'return', { what: '本人来办' })
@@ -431,7 +434,7 @@ describe('what an attack found', () => {
     expect((await at.window.person.call(cases.listCases, { params, query: { q: '玉代办' } })).items).toEqual([])
   })
 
-  test('a death certificate names who died, in whatever order the answers came', async () => {
+  test('a death certificate names the deceased regardless of the order of answers, and blocks later grants to them', async () => {
     const answers = { deceased: person('李老爹'), applicant: person('李大'), diedOn: today(), delivery: 'ELECTRONIC' }
     const id = await at.station.open('service.death-certificate', answers, village)
     await at.window.take(id, 'accept')
@@ -444,7 +447,7 @@ describe('what an attack found', () => {
   })
 })
 
-/** A childcare subsidy that waits for the head. */
+/** Creates a childcare subsidy case that waits for the head's decision. */
 async function forChild(child: object): Promise<string> {
   const id = await at.station.open('service.childcare-subsidy', forAllowance(child), village)
   await at.window.take(id, 'accept')
@@ -452,17 +455,17 @@ async function forChild(child: object): Promise<string> {
   return id
 }
 
-describe('a slip of the pen', () => {
+describe('a typo correction', () => {
   const slip = (where: string, mended: string) => ({ slip: where, mended, reason: '与身份证核对' })
 
-  test('is mended by the office before the applicant’s eyes, and never into another person', async () => {
+  test('is made by the office, is shown to the applicant, and cannot change the person', async () => {
     const applicant = person('李阿想')
     const { id } = await apply(allowance, forAllowance({ applicant }))
     await at.window.take(id, 'accept')
     expect(await at.civil.refused(id, 'mend', slip('applicant', '王老五'))).toContain('mended')
     expect(await at.civil.refused(id, 'mend', slip('account', '6230000000001235'))).toContain('slip')
     await at.civil.take(id, 'mend', slip('applicant', '李阿湘'))
-    // Nor by one character after another.
+    // Repeated one-character corrections cannot change the person either.
     expect(await at.civil.refused(id, 'mend', slip('applicant', '王阿湘'))).toContain('mended')
     expect((await own(id)).entries.at(-1)?.answers).toMatchObject({ miswritten: '李阿想', applicant: { ...applicant, name: '李阿湘' } })
     expect(JSON.stringify(await read(at.civil, id))).not.toContain(applicant.identityNumber)
@@ -476,7 +479,7 @@ describe('a slip of the pen', () => {
     expect(found.items.map((row) => row.id)).toEqual([id])
   })
 
-  test('in what has been issued is the head’s to mend: it is issued again, and the case stays closed on its day', async () => {
+  test('after issue needs the head, reissues the certificate, and keeps the closing date', async () => {
     const answers = { applicant: person('普大'), deceased: person('普老跌'), diedOn: today(), delivery: 'ELECTRONIC' }
     const id = await at.station.open('service.death-certificate', answers, village)
     await at.window.take(id, 'accept')
@@ -494,14 +497,14 @@ describe('a slip of the pen', () => {
     expect(await closed()).toEqual(before)
   })
 
-  test('is no shuffling of a day’s digits', async () => {
+  test('cannot rearrange a date beyond two edits', async () => {
     const answers = { applicant: person('普二'), deceased: person('普阿奶'), diedOn: '2026-01-12', delivery: 'ELECTRONIC' }
     const id = await at.station.open('service.death-certificate', answers, village)
     expect(await at.window.refused(id, 'mend', slip('diedOn', '2012-09-26'))).toContain('mended')
     await at.window.take(id, 'mend', slip('diedOn', '2026-01-21'))
   })
 
-  test('changes no quantity', async () => {
+  test('cannot change a quantity', async () => {
     const answers = { applicant: person('普三'), site: '后山', timber: '云南松10棵，衫木三棵', delivery: 'ELECTRONIC' }
     const id = await at.station.open('service.felling-permit', answers, village)
     for (const more of ['云南松1000棵，衫木三棵', '云南松10棵，衫木三十棵'])
@@ -509,14 +512,14 @@ describe('a slip of the pen', () => {
     await at.window.take(id, 'mend', slip('timber', '云南松10棵，杉木三棵'))
   })
 
-  test('does not have one child paid for twice', async () => {
+  test('cannot lead to two payments for one child', async () => {
     const child = { childName: '岩小龙', childBorn: '2026-01-12' }
     const [first, second] = [await forChild(child), await forChild(child)]
     await at.healthHead.take(first, 'grant', { amount: 360_000 })
     expect(await at.healthHead.refused(second, 'mend', slip('childBorn', '2026-01-13'))).toContain('slip')
   })
 
-  test('does not make the certificate of one twin that of the other', async () => {
+  test("cannot turn one twin's certificate into the other's", async () => {
     const birth = { applicant: person('刀玉', '19900102'), childBorn: today(), childSex: 'MALE', delivery: 'ELECTRONIC' }
     const ids = []
     for (const childName of ['刀大宝', '刀小宝'])
@@ -527,7 +530,7 @@ describe('a slip of the pen', () => {
   })
 })
 
-test('a child who died before it had a number is certified by its name and birthday, and nobody else is', async () => {
+test('only a child can get a death certificate by name and birthday without an identity number', async () => {
   const infant = { infant: true, childName: '白小苗', childBorn: addDays(today(), -9), diedOn: today(), delivery: 'ELECTRONIC' }
   const answers = { applicant: person('白阿爸', '19700102'), ...infant }
   const refused = async (code: string, more: object) => (await refusedAt(at.station, opening(code, { ...answers, ...more })))?.path
@@ -546,7 +549,7 @@ test('a child who died before it had a number is certified by its name and birth
   expect(await refused('life.death', { parts: ['funeral-grant'], account })).toMatch(/infant|deceased/)
 })
 
-describe('one thing in life', () => {
+describe('a life event', () => {
   const parts = ['birth-certificate', 'birth-registration', 'child-insurance']
   const birth = () => ({
     applicant: person('李阿香'),
@@ -563,7 +566,7 @@ describe('one thing in life', () => {
     return { ...whole, idOf: (name: string) => whole.parts?.find(({ words }) => words.zh.startsWith(name))?.id ?? '' }
   }
 
-  test('is one form, accepted once; each item begins when what it needs is there, and one secret opens all', async () => {
+  test('is one form accepted once; each part starts when its prerequisites are met, and one secret opens all parts', async () => {
     const { id } = await apply('life.birth', { ...birth(), parts: [...parts, 'maternity-benefit'], account })
     await at.window.take(id, 'accept')
     const first = await begun(id)
@@ -582,7 +585,7 @@ describe('one thing in life', () => {
     expect(followed.end).toBe('done')
   })
 
-  test('a second counter’s receipt for the same birth reads its parts too', async () => {
+  test('submitted again at a second counter gives a receipt that also opens the parts', async () => {
     const answers = { ...birth(), parts: ['birth-certificate'] }
     const id = await at.station.open('life.birth', answers, village)
     const body = { ...opening('life.birth', answers), deviceAt: new Date().toISOString() }
@@ -595,7 +598,7 @@ describe('one thing in life', () => {
     expect((await testApp.stranger.refusal(cases.followCase, { params, secret: 'K7P29QXM4V' })).code).toBe('NOT_FOUND')
   })
 
-  test('what was mended in one item is right in those that begin after it', async () => {
+  test('applies a typo correction in one part to the parts that start later', async () => {
     const { id } = await apply('life.birth', { ...birth(), childName: '李小和' })
     await at.window.take(id, 'accept')
     const first = (await begun(id)).idOf('出生医学证明')
@@ -603,18 +606,18 @@ describe('one thing in life', () => {
     await decide(first, at.health, at.healthHead)
     const next = (await begun(id)).parts?.find((part) => part.id !== first)
     expect((await own(next?.id ?? '')).entries[0]?.answers).toMatchObject({ childName: '李小荷' })
-    // Item by item it does not become another name.
+    // Corrections in successive parts cannot add up to a different name.
     expect(await at.window.refused(next?.id ?? '', 'mend', { slip: 'childName', mended: '王小荷', reason: '随母姓' })).toContain('mended')
   })
 
-  test('whoever stood aside in it does so in its parts', async () => {
+  test('passes a recusal on to its parts', async () => {
     const { id } = await apply('life.birth', { ...birth(), parts: ['birth-registration'] })
     await at.chief.take(id, 'recuse')
     await at.window.take(id, 'accept')
     expect(await at.chief.refused((await begun(id)).idOf('出生登记'), 'examine', { fits: true })).toContain('回避')
   })
 
-  test('what needs a result that was refused is not begun, and that is said', async () => {
+  test('skips and lists the parts whose prerequisite was rejected', async () => {
     const { id } = await apply('life.birth', birth())
     await at.window.take(id, 'accept')
     const certificate = (await begun(id)).idOf('出生医学')
@@ -624,14 +627,14 @@ describe('one thing in life', () => {
   })
 })
 
-describe('as time passes', () => {
+describe('deadlines and expiry', () => {
   let overdue = ''
   let silent = ''
 
-  test('a special link is not counted, and the clocks show their arithmetic', async () => {
+  test('a special procedure (特殊环节) pauses the deadline, and the deadline shows its calculation', async () => {
     const { id } = await apply(allowance, forAllowance({ delivery: 'STATION' }))
     silent = (await apply(allowance, forAllowance())).id
-    // Licence deadlines, on the server and on paper.
+    // Check the licence deadlines in the API and in the PDFs.
     expect((await own(id)).waitsFor).toMatchObject([{ due: '2026-03-09' }])
     expect(await lastPaper(at.window, id)).toContain('2026年3月9日')
     await at.window.take(id, 'accept')
@@ -647,7 +650,7 @@ describe('as time passes', () => {
     overdue = id
   })
 
-  test('with papers to follow it is examined meanwhile, decided only when they have come, and withdrawn if they do not', async () => {
+  test('a case with documents to follow can be examined, is decided only after they arrive, and is withdrawn if they do not', async () => {
     const [kept, broken] = [
       await apply(allowance, forAllowance({ lacking: ['photo'] })),
       await apply(allowance, forAllowance({ lacking: ['photo'] })),
@@ -662,18 +665,18 @@ describe('as time passes', () => {
     expect([(await own(kept.id)).end, (await own(broken.id)).end]).toEqual(['done', 'withdrawn'])
   })
 
-  test('without a word in five working days it is accepted as of the day it came', async () => {
+  test('a case with no response in five working days counts as accepted on the day it was received', async () => {
     expect((await own(silent)).clocks.map(({ due }) => due)).toEqual(['2026-03-16', '2026-03-30'])
     expect(await lastPaper(at.window, silent)).toContain('2026年3月30日')
   })
 
-  test('what is late stays late when its clock is stopped', async () => {
+  test('a missed deadline does not change when its clock stops', async () => {
     await at.civil.take(overdue, 'examine', { fits: true })
     await at.civilHead.take(overdue, 'grant', { amount: 5000 })
     expect((await read(at.station, overdue)).clocks.map(({ due }) => due)).toEqual(['2026-03-18', null])
   })
 
-  test('the round says what to fetch and bring at which house, and each line goes with its step', async () => {
+  test('the home visit list shows the errands per house, and each disappears when its step is taken', async () => {
     const hamlet = '532530102203'
     const agent = await deskAt(testApp, '邓代办', hamlet)
     const round = async () =>
@@ -703,7 +706,7 @@ describe('as time passes', () => {
     await agent.take(mandate, 'returnOriginals', { papers: '存折' })
     expect(await round()).toEqual([])
 
-    // Originals outlast the mandate, which lets nobody act any more.
+    // Originals must still be returned after the mandate ends, although it allows no further action.
     await agent.take(mandate, 'takeOriginals', { papers: '户口簿' })
     await agent.take(mandate, 'revoke')
     expect(await round()).toEqual(['上寨9号 邓老爹 RETURN 户口簿'])
@@ -712,7 +715,7 @@ describe('as time passes', () => {
     expect([await round(), (await read(agent, mandate)).state]).toEqual([[], 'ENDED'])
   })
 
-  test('one account does not fill a round', async () => {
+  test('one account can have at most four pending home visits and four pending mandates', async () => {
     const asked = {
       'home-visit': { who: '甲', house: '下寨1号', what: '办事' },
       mandate: { applicant: person('甲老爹'), matters: ['CIVIL_AFFAIRS'], until: today(), house: '下寨1号' },
@@ -724,7 +727,7 @@ describe('as time passes', () => {
     }
   })
 
-  test('a station acts within a mandate, its log says so, and not a day longer', async () => {
+  test("a station can act only within a mandate's matters and dates, and each action is logged", async () => {
     const applicant = person('李老根')
     const byMandate = opening(allowance, forAllowance({ applicant, mandated: true }))
     expect((await refusedAt(at.station, byMandate))?.message).toContain('没有委托')
@@ -736,15 +739,15 @@ describe('as time passes', () => {
     expect((await refusedAt(at.station, opening('service.birth-certificate', other)))?.message).toContain('不在委托范围')
     expect((await refusedAt(at.window, byMandate))?.message).toContain('没有委托')
     await at.station.take(mandate, 'takeOriginals', { papers: '存折' })
-    // Before the night's job has ended it.
+    // The mandate has expired, but the nightly job has not closed it yet.
     setClock(`${addDays(today(), 1)}T00:05:00+08:00`)
     expect(await at.station.refused(id, 'withdraw')).toBe('body.answers.mandated')
     await runJobToEnd(testApp.app, 'cases.keepTime')
     expect((await read(at.station, mandate)).state).toBe('RETURNING')
   })
 
-  test('a holiday that is changed late moves both clocks, the lists and the count of what is late, and is said', async () => {
-    /** As the operator does, in the file. */
+  test('a late holiday change updates both deadlines, the lists and the overdue count, and is explained', async () => {
+    /** Changes the calendar as an operator would in the calendar file. */
     async function change(day: string, works: boolean) {
       calendarChanges.push({ area: '5325', days: [day], works, zh: '调整', en: 'Changed', source: '红政办发〔2026〕9号' })
       await runJobToEnd(testApp.app, 'cases.watchCalendar')

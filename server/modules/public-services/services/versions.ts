@@ -1,10 +1,13 @@
-/** Later versions of items are held in memory by every process, beside those that came with the platform, so that finding a procedure asks no database. */
+/** Every process caches the stored item versions alongside the built-in ones, so that looking up a procedure needs no database query. */
 import { findServedArea } from '#modules/directory/agencies'
 import { type Context, type Services, sql, transact } from '#platform'
 import { addHeldItems, holdItems } from '#procedures/definitions'
 import type { Item } from '#procedures/services'
 
-/** Whose versions are held, how many, and for which province: rows are only ever added. What a house reads while it closes is not held for the next one in this process. */
+/**
+ * The pool, row count and province of the cached versions. The table is append-only, so the count detects changes. The pool stops a read by
+ * a closing app from filling the cache of the next app in this process.
+ */
 let held: { pool: Services['pool']; count: number; province: string | undefined } | undefined
 
 async function read({ pool }: Pick<Services, 'pool'>): Promise<void> {
@@ -29,24 +32,26 @@ async function read({ pool }: Pick<Services, 'pool'>): Promise<void> {
 
 let reading = Promise.resolve()
 
-/** Each reading begins after the one before, so that the latest holds, however many write at the same time. */
+/** Queues a cache refresh. Refreshes run in sequence, so the newest data wins after concurrent writes. */
 function readAgain(services: Pick<Services, 'log' | 'pool'>): void {
-  reading = reading.then(() => read(services)).catch((error: unknown) => services.log.warn({ error }, 'versions of items were not read'))
+  reading = reading
+    .then(() => read(services))
+    .catch((error: unknown) => services.log.warn({ error }, 'failed to refresh the cache of item versions'))
 }
 
-/** Holds new versions the moment they are committed, so that the writer's next request sees them. */
+/** Caches new versions on commit, so that the writer's next request sees them. */
 export function holdWritten(ctx: Context, services: Services, items: readonly Item[]): void {
   ctx.after(() => addHeldItems(items))
   holdAgain(ctx, services)
 }
 
-/** This process soon knows of what it writes. */
+/** Refreshes this process's cache after the transaction commits. */
 export const holdAgain = (ctx: Context, services: Services): void => ctx.after(() => readAgain(services))
 
-/** A top administrator's change holds at once, so the other processes must learn of it soon. */
+/** A top administrator's change takes effect immediately, so other processes must poll often. */
 const everyMilliseconds = 5000
 
-/** Reads them before any case is opened, and now and then again. @returns stops it */
+/** Loads the cache at start-up and refreshes it periodically. @returns a function that stops it */
 export async function keepHeld(services: Services): Promise<() => void> {
   held = { pool: services.pool, count: 0, province: undefined }
   await read(services)

@@ -1,11 +1,14 @@
-/** Who can book a half day (procedures/stations/appointment.ts). */
+/** Validates half-day appointments at a station (procedures/stations/appointment.ts). */
 import { type StepHooks, listHeld, refuseTooMany } from '#modules/core/cases'
 import { type Context, advisoryLock, sql, validationError } from '#platform'
 import type { Chosen } from '#procedures'
 import { formatDay } from '#rules'
 import { getStation } from './station.ts'
 
-/** One account does not take the places of a village: whoever comes along needs none. @throws DomainError INVALID */
+/**
+ * Limits bookings per account, so that one user cannot take all of a village's slots. Companions need no booking.
+ * @throws DomainError INVALID
+ */
 async function refuseHoarding(ctx: Context, stationId: string, day: string): Promise<void> {
   const held = await listHeld(ctx, 'appointment')
   if (held.some(({ aboutId, dueOn, state }) => aboutId === stationId && dueOn === day && state !== 'PASSED')) {
@@ -18,7 +21,7 @@ async function refuseHoarding(ctx: Context, stationId: string, day: string): Pro
   }))
 }
 
-/** @param next the first day from it on which the station is open @throws DomainError INVALID */
+/** Rejects a day on which the station is closed. @param next the first open day on or after `day` @throws DomainError INVALID */
 function refuseClosed(day: string, next: string | undefined): void {
   if (next === day) return
   if (next === undefined)
@@ -33,7 +36,10 @@ function refuseClosed(day: string, next: string | undefined): void {
 }
 
 export const ofAppointments: Partial<StepHooks> = {
-  /** A half day that is full still takes the old and the disabled. The lock keeps two who want its last place apart. @throws DomainError INVALID */
+  /**
+   * Elderly and disabled people (`first`) can book even a full half day. The lock serializes requests for the last slot.
+   * @throws DomainError INVALID
+   */
   async opens(ctx, _services, { atOffice }, said) {
     const { station, day, half, first } = said as { station: Chosen; day: string; half: string; first: boolean }
     const { books, places, openFrom } = await getStation(ctx, station.entryId)
@@ -45,7 +51,7 @@ export const ofAppointments: Partial<StepHooks> = {
         'No time can be booked here; ring and ask.',
       )
     refuseClosed(day, openFrom(day))
-    // When an afternoon ends, each station says in words alone.
+    // Only mornings are checked, because a station's closing time is free text.
     if (half === 'MORNING' && ctx.now >= new Date(`${day}T12:00:00+08:00`))
       throw validationError('INVALID', 'body.answers.half', '这个半天已经过去了，请换个时间。', 'This half day is over; choose another.')
     if (!atOffice) await refuseHoarding(ctx, station.entryId, day)

@@ -1,4 +1,7 @@
-/** Bookings at a station that is closed are called off, with where to go instead: its successor has days and places of its own. */
+/**
+ * Cancels the bookings of a permanently closed station and names its successor. They are not moved, because the successor has its own
+ * opening days and capacity.
+ */
 import { randomUUID } from 'node:crypto'
 import { move, readCaseDetail } from '#modules/core/cases'
 import { addJob, type Job, type Projection, type Services, sql } from '#platform'
@@ -17,7 +20,7 @@ export const followClosings: Projection = {
     for (const { county, id, closed, next } of bookings)
       await addJob(ctx, 'stations.callOff', { county, id, reason: `${closed}已经撤销，请到${next}办理，可以重新预约。` })
   },
-  // What was called off stays so.
+  // A rebuild does not restore cancelled bookings.
   async reset() {},
 }
 

@@ -1,4 +1,4 @@
-/** Stations 服务站: the page of a station, the queue at its counter, and what appointments, inspections and stock need beside their definitions. */
+/** Service stations (服务站): the public station page, the counter queue, and the rules for appointments, inspections and stock. */
 import { caseStepsHook } from '#modules/core/cases'
 import * as contract from '#contract/public-services/stations'
 import { handle, type Module } from '#platform'

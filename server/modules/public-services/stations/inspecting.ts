@@ -1,9 +1,9 @@
-/** Who inspects a station (procedures/stations/inspection.ts). */
+/** Checks which organisations may inspect a station (procedures/stations/inspection.ts). */
 import { type StepHooks, leadsPlace } from '#modules/core/cases'
 import { type Context, type RawBuilder, sql, validationError } from '#platform'
 import type { Chosen } from '#procedures'
 
-/** Is any of these stations `g` below an office, or below the area that a party committee leads? */
+/** Checks whether any station `g` that matches `which` is below the area of this office or party committee. */
 async function isAbove(ctx: Context, by: string | null, which: RawBuilder<unknown>): Promise<boolean> {
   const below = await ctx.find(sql`
     select from (

@@ -1,4 +1,7 @@
-/** The queue of one counter today. No ticket and no call is an event or audited: their times would tell how long a clerk took over each person. */
+/**
+ * Today's queue at one counter. Tickets and calls create no events or audit rows, because their times would show how long a clerk spent
+ * with each person.
+ */
 import type { BodyOf, ReturnsOf } from '#contract/operation'
 import { allTaken, callsOf, type Queue, type QueueDay, shown, withBrought, withCall, withTicket } from '#contract/public-services/queue'
 import type * as contract from '#contract/public-services/stations'
@@ -24,19 +27,19 @@ export async function getQueue(ctx: Context, station: Station): Promise<Queue> {
   })
 }
 
-/** Of an id that is no station's, nobody waits. */
+/** Returns the public display of a queue. An unknown station id gives an empty queue. */
 export async function getCalls(ctx: Context, id: string): Promise<ReturnsOf<typeof contract.getCalls>> {
   const station = await ctx.find(sql<Station>`select id, county from agencies.agency where id = ${id}`)
   return station === undefined ? { called: [], waiting: [], missed: [] } : callsOf(await getQueue(ctx, station))
 }
 
-/** One desk after the other, so that no number is given or called twice. */
+/** Locks and loads the queue, so that no number is issued or called twice. */
 async function getInTurn(ctx: Context, station: Station): Promise<Queue> {
   await advisoryLock(ctx, `queue ${station.id}`)
   return getQueue(ctx, station)
 }
 
-/** Tickets of earlier days go with it. */
+/** Saves today's queue and deletes the tickets of earlier days. */
 async function keep(ctx: Context, station: Station, queue: Queue): Promise<Queue> {
   const { day, taken, ahead, tickets } = queue.today
   if (taken === 0) return queue
@@ -50,7 +53,7 @@ async function keep(ctx: Context, station: Station, queue: Queue): Promise<Queue
   return queue
 }
 
-/** @throws DomainError WRONG_STATE when all numbers of the day are taken */
+/** Issues a ticket. Idempotent. @throws DomainError WRONG_STATE when all numbers of the day are taken */
 export async function putTicket(
   ctx: Context,
   station: Station,
@@ -66,7 +69,10 @@ export async function putTicket(
 export const callTicket = async (ctx: Context, station: Station, call: BodyOf<typeof contract.callTicket>): Promise<Queue> =>
   keep(ctx, station, withCall(await getInTurn(ctx, station), call))
 
-/** Audited when more numbers came or went than by one key at a desk, or anybody lost their place without being called. A station node sends a copy after each key, and those are not. */
+/**
+ * Merges a queue that was kept offline. It is audited if it adds or removes more than one ticket, or drops a ticket that was not called. A
+ * station node sends a copy after each action, and those single changes are not audited.
+ */
 export async function putQueue(ctx: Context, station: Station, brought: QueueDay): Promise<Queue> {
   const before = await getInTurn(ctx, station)
   const queue = withBrought(before, brought)

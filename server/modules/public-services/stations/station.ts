@@ -1,4 +1,4 @@
-/** A station as its entry in the register has it, with the posts that are held there. */
+/** Loads a station from its register entry, with the number of staff in each role. */
 import type { ReturnsOf } from '#contract/operation'
 import type { getStation as operation } from '#contract/public-services/stations'
 import { type Context, sql } from '#platform'
@@ -12,14 +12,14 @@ type Row = Pick<Station, 'id' | 'name' | 'address' | 'phone' | 'hours' | 'areaCo
 const chosenIn = (answers: Answers, key: string) =>
   [answers[key]].flat().flatMap((one) => findRegister('stations')?.fields[key]?.options?.[String(one)] ?? [])
 
-/** The first and last day of a closing that it has announced. */
+/** Returns the first and last day of an announced temporary closure. */
 const closingIn = ({ closedFrom: from, closedUntil: until }: Answers): Station['closed'] =>
   typeof from === 'string' ? { from, until: typeof until === 'string' ? until : from } : null
 
-/** So many days ahead the next one is looked for on which it is open. */
+/** How many days ahead to search for the next open day. */
 const daysLooked = 60
 
-/** The first day from this one on which it is open: by the weekdays it has named, else by the official calendar of its county. */
+/** Finds the first open day on or after `first`, from the station's weekdays or else the county's official calendar. */
 function openFrom(first: string, county: string, answers: Answers): string | undefined {
   const [named, closed] = [(answers['days'] as string[] | undefined) ?? [], closingIn(answers)]
   const weekdays = named.filter((one) => one !== 'HOLIDAYS')
@@ -31,14 +31,14 @@ function openFrom(first: string, county: string, answers: Answers): string | und
   })?.day
 }
 
-/** What only booking needs. */
+/** Fields that only booking needs. */
 interface Bookable {
-  /** How many can book each half day; null where it has set no limit. */
+  /** The number of bookings allowed per half day, or null for no limit. */
   places: number | null
   openFrom: (day: string) => string | undefined
 }
 
-/** @throws DomainError NOT_FOUND */
+/** Loads a station that has not been permanently closed. @throws DomainError NOT_FOUND */
 export async function getStation(ctx: Context, id: string): Promise<Station & Bookable> {
   const [{ kind, answers, ...station }, posts] = await Promise.all([
     ctx.get(sql<Row>`

@@ -1,4 +1,4 @@
-/** Given a village station and the centre of its township: what it says of itself, who books, who is called, who inspects, and what runs short. */
+/** Tests a village station and its township centre: public page, bookings, queue, inspections and stock. */
 import { randomUUID } from 'node:crypto'
 import fc from 'fast-check'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -41,7 +41,7 @@ beforeAll(async () => {
 })
 afterAll(() => testApp.close())
 
-test('everybody reads the way, the access and the posts of a station, and no name', async () => {
+test('the public station page shows directions, accessibility and staff counts, but no names', async () => {
   const read = await testApp.stranger.call(contract.getStation, { params: { stationId } })
   expect(read).toMatchObject({
     hours: '街天照常',
@@ -63,7 +63,7 @@ const booking = (more: object) => ({
   body: { procedure: 'appointment', version: 1, answers: { station, who: '李阿香', first: false, day: today, half: 'MORNING', ...more } },
 })
 
-test('stations are offered from where somebody last applied, each with what it belongs to', async () => {
+test("station choices start with the area of the user's last application and show each station's parent", async () => {
   const asker = await testApp.signIn('MEMBER', '丙村党支部', { name: '白阿妹' })
   const applicant = { name: '白阿妹', identityNumber: '530000190001010010', phone: '' }
   const body = { procedure: 'service.residence-proof', version: 1, areaCode: village, answers: { applicant, purpose: '入学' } }
@@ -73,14 +73,14 @@ test('stations are offered from where somebody last applied, each with what it b
   expect(items[0]?.organisationName).toBe(items[1]?.name)
 })
 
-test('a morning that is over is not booked', async () => {
+test('a morning that has passed cannot be booked', async () => {
   setClock(`${today}T12:30:00+08:00`)
   const { fields } = await resident.refusal(openMyCase, booking({}))
   setClock(`${today}T10:00:00+08:00`)
   expect(fields[0]?.message).toContain('已经过去')
 })
 
-test('a half day has its places, also on a Sunday, and beyond them room for the old and the disabled', async () => {
+test('a half day has limited slots, also on a Sunday, and elderly or disabled people can book beyond them', async () => {
   const day = addDays(today, 7 - new Date(today).getUTCDay())
   const four = Array.from({ length: 4 }, () => booking({ day }))
   const people = await Promise.all(four.map(() => testApp.signIn('MEMBER', '甲村党支部')))
@@ -99,7 +99,7 @@ test('a half day has its places, also on a Sunday, and beyond them room for the 
 
 const refusedOn = async (who: Person, more: object) => (await who.refusal(openMyCase, booking(more))).fields[0]?.message
 
-test('one account has one place a day at a station, and four in all', async () => {
+test('one account can have one booking per day at a station, and four in total', async () => {
   const [eager, day] = [await testApp.signIn('MEMBER', '甲村党支部'), '2026-03-16']
   await eager.call(openMyCase, booking({ day }))
   for (const more of [{}, { first: true }, { half: 'AFTERNOON' }]) expect(await refusedOn(eager, { day, ...more })).toContain('已经约过')
@@ -107,20 +107,20 @@ test('one account has one place a day at a station, and four in all', async () =
   expect(await refusedOn(eager, { day: '2026-03-30' })).toContain('同时最多')
 })
 
-test('nobody books a day on which it is closed, and whoever tries is told the next on which it is open', async () => {
+test('booking a closed day is rejected with the next open day', async () => {
   const [usual, old] = [await chosen(testApp, centre.organisationId), { first: true }]
   expect(await refusedOn(resident, { day: '2026-03-17', ...old }), 'a Tuesday, and then its own closing').toContain('3月23日')
   expect(await refusedOn(resident, { day: '2026-04-05' }), 'a Sunday that is a holiday').toContain('4月10日')
   expect(await refusedOn(resident, { day: '2026-04-04', station: usual }), 'working days, where it has not said').toContain('4月7日')
 })
 
-test('nobody books where nobody works, or months ahead', async () => {
+test('booking is rejected at an unstaffed station or too far ahead', async () => {
   const empty = await chosen(testApp, agencyId('532530102202'))
   expect((await resident.refusal(openMyCase, booking({ station: empty }))).fields).toMatchObject([{ path: 'body.answers.station' }])
   expect((await resident.refusal(openMyCase, booking({ day: addDays(today, 40) }))).fields).toMatchObject([{ path: 'body.answers.day' }])
 })
 
-test('the station books the centre for somebody without a phone, and the centre finds them today', async () => {
+test("a station can book the centre for a resident without a phone, and the booking appears in the centre's list", async () => {
   const { answers } = booking({ station: await chosen(testApp, centre.organisationId), who: '盘阿婆', first: true }).body
   const caseId = await clerk.open('appointment', answers)
   const query = { view: 'waiting', procedure: 'appointment' } as const
@@ -137,7 +137,7 @@ const call = (act: BodyIn<typeof contract.callTicket>['act'], number: number | n
   clerk.person.call(contract.callTicket, { params, body: { act, desk, number } })
 const shown = () => testApp.stranger.call(contract.getCalls, { params: { stationId } })
 
-test('the queue: who goes first, twice at most; a call sent twice skips nobody; what stays is a count', async () => {
+test('at most two priority tickets go ahead in a row, a repeated call skips no ticket, and only the daily count is kept', async () => {
   const yesterday = addDays(today, -1)
   await testApp.inside((ctx) =>
     ctx.query(
@@ -172,7 +172,7 @@ test('the queue: who goes first, twice at most; a call sent twice skips nobody; 
   expect(left).toEqual([])
 })
 
-test('no copy that is handed back spoils the day; one that does more than a key at a desk is audited', async () => {
+test("an uploaded queue cannot use up the day's numbers, and is audited if it makes more than one change", async () => {
   const put = async (taken: number, tickets: QueueDay['tickets'] = []) =>
     (await clerk.person.call(contract.putQueue, { params, body: { day: today, taken, ahead: 0, tickets } })).today.taken
   const ticket = (number: number) => ({ id: randomUUID(), number, lane: 'USUAL', state: 'WAITING', desk: null, calls: 0 }) as const
@@ -185,7 +185,7 @@ test('no copy that is handed back spoils the day; one that does more than a key 
   expect(audited).toHaveLength(1)
 })
 
-test('whoever waits is called within a bound, whoever comes after them', () => {
+test('a waiting ticket is called within a bounded number of calls, whatever tickets arrive later', () => {
   const lane = fc.constantFrom(...contract.lanes)
   fc.assert(
     fc.property(fc.array(lane, { maxLength: 6 }), fc.infiniteStream(fc.array(lane, { minLength: 1, maxLength: 2 })), (before, later) => {
@@ -203,7 +203,7 @@ test('whoever waits is called within a bound, whoever comes after them', () => {
   )
 })
 
-test('the township inspects, the station puts it right in its time, the township confirms; nobody inspects sideways or upwards', async () => {
+test('the township inspects, the station fixes, the township confirms; a station or another township cannot inspect it', async () => {
   const answers = { station, seenOn: today, amiss: true, findings: '坡道被杂物堵住' }
   const caseId = await centre.open('inspection', answers)
   expect(await clerk.waiting()).toContain('站点检查：待整改')
@@ -224,7 +224,7 @@ test('the township inspects, the station puts it right in its time, the township
   }
 })
 
-test('what is not put right goes to the level above the inspector, which ends it', async () => {
+test("an unfixed finding is escalated to the inspector's superior, who settles it", async () => {
   const government = await deskAt(testApp, '段县长', '532530000000')
   const caseId = await centre.open('inspection', { station, seenOn: today, amiss: true, findings: '常年不开门' })
   expect(await centre.refused(caseId, 'reportSilence', { left: '没有动静' }), 'the station has its time').toContain('最早')
@@ -235,7 +235,7 @@ test('what is not put right goes to the level above the inspector, which ends it
   expect(await lastPaper(government, caseId)).toMatch(/站点检查记录.*还是不开门.*由镇中心派人轮值/s)
 })
 
-test('a post is offered what it may open, and nothing at which it would be refused whatever it answers', async () => {
+test('a post is offered only the procedures that it can open', async () => {
   const [branch, committee] = [await testApp.signIn('BRANCH_SECRETARY', '甲村党支部'), await testApp.signIn('ORG_DEPARTMENT', '甲县委')]
   const offered = async (who: Person, organisationId: string) => (await who.call(listOpenable, { params: { organisationId } })).codes
   const [atBranch, atStation] = [await offered(branch, testApp.node('甲村党支部').id), await offered(clerk.person, stationId)]
@@ -245,7 +245,7 @@ test('a post is offered what it may open, and nothing at which it would be refus
   expect(await offered(committee, testApp.node('甲县委').id), 'a county leads no community').not.toContain('whistle')
 })
 
-test('what runs short stands on 今天 until there is enough again', async () => {
+test('low stock shows a task until it is refilled', async () => {
   const entry = { ...params, register: 'stock', entryId: randomUUID() }
   const paper = { name: 'A4纸', least: 10, unit: '包' }
   await clerk.person.call(putEntry, { params: entry, body: { answers: { ...paper, amount: 9 } } })

@@ -1,4 +1,4 @@
-/** What runs short at an office stands on the 今天 of those who work there. */
+/** Shows an office's staff a task on the Today page (今天) when stock is below its minimum. */
 import { holds } from '#contract/roles'
 import { sql, type TasksOf } from '#platform'
 

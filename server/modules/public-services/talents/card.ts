@@ -1,4 +1,7 @@
-/** The talent card 人才服务卡 is the certificate of an application that was awarded and signed. What it gives is matched each time, and kept nowhere. */
+/**
+ * The talent card (人才服务卡) is the certificate of an awarded and signed application. Its benefits are matched on each read and not
+ * stored.
+ */
 import { type StepHooks, readCaseDetail, type CaseDetail } from '#modules/core/cases'
 import { findCertificate, stateNow } from '#modules/core/certificates'
 import type { ReturnsOf } from '#contract/operation'
@@ -8,7 +11,7 @@ import { ageOn, dueHere, isPerson, stateOf, timeInWords, timeOf } from '#procedu
 import { matchPolicy, policies, tracks } from '#procedures/definitions'
 import { dayOf } from '#rules'
 
-/** The caller's cases of a kind that have not ended, the newest first. */
+/** Lists the caller's open cases of a procedure, newest first. */
 async function running(ctx: Context, services: Services, procedure: string): Promise<CaseDetail[]> {
   const found = await ctx.query(sql<{ county: string; id: string }>`
     select county, id from cases.case where applicant_id = ${ctx.account.personId} and procedure = ${procedure} and closed_on is null
@@ -16,7 +19,7 @@ async function running(ctx: Context, services: Services, procedure: string): Pro
   return Promise.all(found.map(({ county, id }) => readCaseDetail(ctx, services, sql`k.county = ${county} and k.id = ${id}`)))
 }
 
-/** The caller's card that is valid today. */
+/** Finds the caller's card that is valid today. */
 async function findCard(ctx: Context, services: Services) {
   for (const whole of await running(ctx, services, 'talent')) {
     const certificate = await findCertificate(ctx, whole)
@@ -52,7 +55,7 @@ export async function getMyCard(ctx: Context, services: Services): Promise<Retur
 
 const refused = (zh: string, en: string) => validationError('INVALID', 'body.answers.service', zh, en)
 
-/** A service is claimed by whoever holds a card and meets its conditions, once at a time. Who they are is taken from the card. */
+/** A card holder who meets the conditions can claim a service, with one open claim per service. Their identity comes from the card. */
 export const ofServices: Partial<StepHooks> = {
   async opens(ctx, services, { atOffice, on }, { service }) {
     if (atOffice) throw refused('这项服务由持卡人在自己的手机上申请。', 'The holder of the card claims this on their own phone.')

@@ -1,4 +1,4 @@
-/** Talents 人才: what follows from an award. The application and the services are definitions (procedures/people). */
+/** Talents (人才): cards, benefits and payments after an award. The procedures are defined in procedures/people. */
 import { caseStepsHook } from '#modules/core/cases'
 import { getMyTalentCard } from '#contract/public-services/talents'
 import { streamsHook } from '#modules/core/exchange'
@@ -15,7 +15,7 @@ export const talents: Module = {
   tables: [],
   handlers: (services) => [handle(getMyTalentCard, (ctx) => getMyCard(ctx, services))],
   hooks: [
-    // The intranet puts its own in the place of the first.
+    // The intranet replaces the application stream with its own, which can receive.
     streamsHook.implementDefault(leaving.name, leaving),
     streamsHook.implement(results.name, results),
     caseStepsHook.implement('talent', { ...ofApplications, ...inOwnProvince, moved: cross, erased: forget }),

@@ -1,4 +1,6 @@
-/** What crosses: an application goes inside once it has passed the form check, and whether it was chosen comes back. Papers stay outside. */
+/**
+ * Exchange streams: an application goes to the intranet after its form check, and the result comes back. Attachments stay on the extranet.
+ */
 import { z } from 'zod'
 import { type StepHooks, moveByItself, readCaseDetail, type CaseDetail } from '#modules/core/cases'
 import { Day } from '#contract/schemas'
@@ -10,7 +12,7 @@ import { tracks } from '#procedures/definitions'
 const CaseNumber = z.string().regex(/^\d{17}$/)
 const Said = z.string().max(2000)
 
-/** No identity number and no telephone: nobody inside needs them. */
+/** It has no identity number or phone number, because the intranet does not need them. */
 const Application = z.strictObject({
   number: CaseNumber,
   track: z.string().refine((code) => Object.hasOwn(tracks, code)),
@@ -24,7 +26,7 @@ const Application = z.strictObject({
 })
 export type Application = z.output<typeof Application>
 
-/** All of the stream but what is done with it inside, which the intranet adds. Null: it was given up, called back, or erased. */
+/** The application stream without `receive`, which the intranet adds. A null value means withdrawn, recalled or erased. */
 export const applications: Omit<Stream<Application>, 'receive'> = {
   name: 'talent-application',
   words: { zh: '待评审的人才申报', en: 'Applications of talents, to be judged' },
@@ -33,8 +35,11 @@ export const applications: Omit<Stream<Application>, 'receive'> = {
   line: ({ number, name, track }) => `${number} ${name} ${tracks[track]?.words.zh ?? ''}`,
 }
 
-/** As the extranet knows it: it never receives one. */
-export const leaving: Stream<Application> = { ...applications, receive: () => Promise.reject(new Error('only the intranet takes this')) }
+/** The extranet's version of the stream, which only sends. */
+export const leaving: Stream<Application> = {
+  ...applications,
+  receive: () => Promise.reject(new Error('only the intranet can receive talent applications')),
+}
 
 export const results: Stream<{ number: string; chosen: boolean }> = {
   name: 'talent-result',
@@ -42,7 +47,7 @@ export const results: Stream<{ number: string; chosen: boolean }> = {
   from: 'intranet',
   schema: z.strictObject({ number: CaseNumber, chosen: z.boolean() }),
   line: ({ number, chosen }) => `${number} ${chosen ? '评审通过' : '评审未通过'}`,
-  /** Of an application that was given up meanwhile, nothing follows. */
+  /** A result has no effect if the application was withdrawn in the meantime. */
   async receive(ctx, services, id, result) {
     if (result === null) return
     const whole = await readCaseDetail(ctx, services, sql`k.id = ${id} and k.number = ${result.number} and k.procedure = 'talent'`, true)
@@ -57,7 +62,7 @@ function applicationIn({ number, defined, life }: CaseDetail): Application {
   return { number, track: programme, dueOn: dueHere(defined, life)?.day ?? null, name, unit, line, signers, work, recommendation }
 }
 
-/** After a step of an application. Where no intranet is paired, the province notes the result by hand. */
+/** Sends or recalls an application after a step. Without a paired intranet, the province enters the result manually. */
 export async function cross(ctx: Context, services: Services, whole: CaseDetail): Promise<void> {
   const [before, last] = [whole.rows.at(-2), whole.rows.at(-1)]
   if (last?.step === 'goInside') return send(ctx, services, leaving, whole.id, applicationIn(whole))
@@ -65,7 +70,7 @@ export async function cross(ctx: Context, services: Services, whole: CaseDetail)
   if (stateOf(whole.life) === 'JUDGED' && (await isPaired(ctx))) await moveByItself(ctx, services, whole, 'goInside')
 }
 
-/** What is erased here goes inside too, with the next package. */
+/** Passes an erasure on to the intranet with the next package. */
 export const forget: StepHooks['erased'] = async (ctx, { county, id }, { secrets }) => {
   if (await ctx.find(sql`select from cases.entry where county = ${county} and case_id = ${id} and step = 'goInside'`))
     await send(ctx, { zone: leaving.from, secrets }, leaving, id, null)

@@ -1,10 +1,10 @@
-/** Money by tranche: each is a step of the application, and says what has been paid so far. */
+/** Payments by tranche. Each payment is a step of the application and records the total paid so far. */
 import type { StepHooks } from '#modules/core/cases'
 import { validationError } from '#platform'
 import { dated } from '#rules'
 
 export const ofApplications: Partial<StepHooks> = {
-  /** @throws DomainError INVALID for nothing, and for a voucher that was noted before */
+  /** @throws DomainError INVALID for a zero amount or a voucher that was already recorded */
   async brings(_ctx, { rows }, step, { amount, voucher }) {
     if (step !== 'pay') return {}
     if (amount === 0)

@@ -1,4 +1,4 @@
-/** 述职评议: its plan, the secretaries with the report of one beside them, and the one button that takes it on. */
+/** Appraisal of secretaries (述职评议): the plan, the secretaries' reports, and the button that starts the next stage. */
 import { Button } from 'antd'
 import { type ReactNode, useState } from 'react'
 import type { z } from 'zod'

@@ -3,6 +3,7 @@ import { AssessedPage } from '../../../shared/appraisal/assessments/assessed/Ass
 import { useSession } from '../../../shared/session.tsx'
 import { useAddress } from '../../ui/address.ts'
 
+/** Shows the assessed unit's view of an assessment in the console. */
 export function Assessed() {
   const address = useAddress()
   const organisationId = useSession().post?.organisationId ?? ''

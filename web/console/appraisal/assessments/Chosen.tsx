@@ -1,4 +1,4 @@
-/** Every page of the office is about one assessment: the newest, or the one named in the address. */
+/** Selects the assessment that a page shows: the one in the URL, or else the newest. */
 import type { ReactNode } from 'react'
 import { Link } from 'wouter'
 import type { z } from 'zod'
@@ -19,9 +19,9 @@ export interface Chosen {
 
 interface Props {
   children: (chosen: Chosen) => ReactNode
-  /** Beside the choice. */
+  /** Toolbar content next to the assessment selector. */
   tools?: ReactNode
-  /** While there is none; the way to the scheme unless told. */
+  /** Shown when no assessment exists. Defaults to a link to the scheme page. */
   first?: ReactNode
 }
 

@@ -1,4 +1,7 @@
-/** 考核结果: the units in the order of areas with their bands, one of them opened beside; telling all, closing, the archive. */
+/**
+ * Assessment results (考核结果): units in area order with their bands. The office sends results, closes the assessment and downloads its
+ * archive here.
+ */
 import { Button } from 'antd'
 import { useState } from 'react'
 import { bands } from '#contract/appraisal/assessments'
@@ -83,7 +86,7 @@ function Units(chosen: Chosen) {
   )
 }
 
-/** Neither telling nor closing can be taken back, so both are asked once more. */
+/** Renders the next action. Sending results and closing cannot be undone, so both ask for confirmation. */
 function Acts({ assessment, params, listed: { items, obstacle } }: Chosen & { listed: Listed }) {
   const t = useT()
   const [telling, closing] = [useAction(tellResults), useAction(closeAssessment)]

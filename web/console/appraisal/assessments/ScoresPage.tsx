@@ -1,4 +1,6 @@
-/** How far each session is, for the office: who has given their marks, and never what until all have. In the order of areas. */
+/**
+ * Progress of each session, in area order. The office sees which experts have submitted marks, but sees no marks until all have submitted.
+ */
 import { Suspense, useState } from 'react'
 import { sessionStates } from '#contract/appraisal/assessments'
 import type { ReturnsOf } from '#contract/operation'

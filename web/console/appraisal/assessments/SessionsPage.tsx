@@ -1,4 +1,7 @@
-/** The sessions of an expert, and the room of the one that is named in the address. From now on this desk keeps what they write, as a counter does. */
+/**
+ * An expert's sessions, or the room of the session in the URL. Loading this module turns on offline storage for this computer, as at a
+ * service counter.
+ */
 import { Link } from 'wouter'
 import { useT } from '../../../shared/i18n.ts'
 import { useKeeping } from '../../../shared/offline/useSync.ts'

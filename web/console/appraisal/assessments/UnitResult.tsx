@@ -1,4 +1,4 @@
-/** One unit's result for the office: what it would be told or was told, with findings, appeals and what it puts right. */
+/** One unit's result as the office sees it: draft or sent feedback, findings, appeals and rectification items. */
 import { Button, Checkbox } from 'antd'
 import { useState } from 'react'
 import type { z } from 'zod'
@@ -112,7 +112,7 @@ function Telling({ params, feedback: { lines, strengths, help }, seen }: { param
   const action = useAction(tellResult)
   const short = lines.filter(({ isShort, kind }) => isShort && kind !== 'BONUS')
   const helpFor = (codes: string[]) => proposedWords(lines.map((line) => ({ ...line, toMend: codes.includes(line.code) }))).help
-  /** Words that nobody has touched follow what is chosen. */
+  /** Updates the suggested help text to match the selection, unless the user has edited it. */
   const choose = (toMend: string[]) =>
     draft.change((now) => ({ toMend, help: now.help === helpFor(now.toMend) ? helpFor(toMend) : now.help }))
   return (

@@ -1,4 +1,4 @@
-/** An organisation writes down something of its own: one form, and the case stands open. */
+/** Form with which an organisation opens a new case. */
 import { Suspense, useState } from 'react'
 import { getAgency } from '#contract/directory/agencies'
 import { openCase, openMyCase } from '#contract/core/cases'
@@ -19,15 +19,15 @@ import { CaseForm } from './CaseForm.tsx'
 interface BeginningProps {
   organisationId: string
   procedure: string
-  /** What it is about, where one comes from there. */
+  /** Id of the published case that the new case refers to, if the user came from one. */
   about?: string | undefined
-  /** Texts with which it comes filled in, by question; a member is their id, a space and their name. */
+  /** Prefilled texts by question key. A member is written as the id, a space and the name. */
   texts?: readonly (readonly [key: string, text: string])[]
-  /** Answers with which it comes filled in. */
+  /** Prefilled answers. */
   known?: Answers
-  /** An earlier one, with whose answers it comes filled in. */
+  /** An earlier case to copy the answers from. */
   like?: CaseShown
-  /** Without an id it is the person's own, and not one of the organisation. */
+  /** `caseId` is undefined if the case belongs to the user personally and not to the organisation. */
   onOpened: (caseId: string | undefined) => void
   onClose?: () => void
 }
@@ -75,7 +75,7 @@ function answerOf(type: string | undefined, text: string): unknown[] {
 
 interface FormProps extends Omit<BeginningProps, 'procedure' | 'about' | 'like' | 'texts'> {
   guide: Guide
-  /** Whence it is known: what was typed from elsewhere is not found here. */
+  /** Identifies the source of the prefilled answers. Each source has its own draft. */
   from: string
   known: Answers
 }
@@ -84,7 +84,7 @@ function Form({ organisationId, guide, from, known, onOpened, onClose }: FormPro
   const t = useT()
   const tell = useUndo()
   const [there, own] = [useAction(openCase), useAction(openMyCase)]
-  // What people alone begin is their own, also at a desk: the answer comes to them.
+  // If only individuals can open this procedure, the case is personal even in the console, and the user gets the reply.
   const isOwn = guide.begins === null
   const { busy, problem } = isOwn ? own : there
   const agency = useOperation(getAgency, { params: { agencyId: organisationId } }, { enabled: guide.of === 'place' }).data
@@ -96,7 +96,7 @@ function Form({ organisationId, guide, from, known, onOpened, onClose }: FormPro
     try {
       await (isOwn ? own.run({ params: { caseId }, body }) : there.run({ params: { organisationId, caseId }, body }))
     } catch {
-      // Said at its question.
+      // The form shows the error next to its field.
       return
     }
     clear()

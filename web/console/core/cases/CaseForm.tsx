@@ -1,4 +1,4 @@
-/** A form of a procedure at a desk: every question at once, wrong answers told at their place. */
+/** Renders a procedure's form in the console: all questions on one page, with each error next to its field. */
 import { Button } from 'antd'
 import { type FormEvent, type ReactNode, useEffect, useRef, useState } from 'react'
 import { amissIn, type Answers, asked, type CompiledCondition, type Form, given } from '#procedures'
@@ -10,22 +10,22 @@ import { useSaveKey } from '../../ui/field/first.ts'
 import { ProcedureField } from './ProcedureField.tsx'
 
 interface CaseFormProps {
-  /** The procedure whose form it is, where something on record may be chosen. */
+  /** Procedure code. Needed for questions that select an existing record. */
   code?: string | undefined
   form: Form<CompiledCondition>
-  /** By which what is typed is found again, also after a reload; null: the next one here is somebody else. */
+  /** Key of the draft, which survives a reload. Pass null to store no answers, when the next form is for a different person. */
   name: string | null
   act: string
   busy: boolean
   problem: Problem | null
   onSend: (answers: Answers, clear: () => void) => void
   onClose?: () => void
-  /** Whose members may be named. */
+  /** The organisation whose members can be selected. */
   organisationId?: string | undefined
-  /** What was answered before, to be corrected. */
+  /** Initial answers, such as earlier answers that the user is correcting. */
   before?: Answers
   children?: ReactNode
-  /** Stands behind the questions. */
+  /** Rendered after the questions. */
   last?: ReactNode
 }
 
@@ -49,7 +49,7 @@ export function CaseForm({
   const { value: answers } = draft
   const [tried, setTried] = useState(false)
   const own = useRef<HTMLFormElement>(null)
-  // Whoever opened it goes on typing.
+  // Focus the first field so that the user can start typing.
   useEffect(() => own.current?.querySelector<HTMLElement>('input, textarea')?.focus(), [])
   useSaveKey(own, () => busy || own.current?.requestSubmit())
   const questions = asked(form, answers)
@@ -57,7 +57,7 @@ export function CaseForm({
   function submit(event: FormEvent) {
     event.preventDefault()
     setTried(true)
-    // A name that was typed and is nobody's.
+    // Stop if a typed name matches no person.
     if (own.current?.querySelector<HTMLInputElement>('[role=combobox]:invalid')?.reportValidity() === false) return
     if ([...faults.values()].every((fault) => fault === undefined)) {
       onSend(given(form, answers), draft.clear)

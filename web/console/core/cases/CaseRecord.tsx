@@ -1,4 +1,4 @@
-/** One case for whoever has it: what it says, what they may do now, and how it came here. */
+/** Detail pane of a case: its answers, the steps that the user can take, and its timeline. */
 import { Button, Input } from 'antd'
 import { lazy, Suspense, useState } from 'react'
 import { Link } from 'wouter'
@@ -47,7 +47,7 @@ interface CaseRecordProps {
 }
 
 export function CaseRecord({ organisationId, caseId }: CaseRecordProps) {
-  // Another unit may have moved it a moment ago.
+  // Always refetch, because another unit may have just taken a step.
   const request = useOperation(getCase, { params: { organisationId, caseId } }, { staleTime: 0 })
   const whole = request.data
   const guide = useGuide(whole)
@@ -60,9 +60,9 @@ export function CaseRecord({ organisationId, caseId }: CaseRecordProps) {
   )
 }
 
-/** So many of the latest words stand above the steps. */
+/** Number of recent entries shown above the step buttons. */
 const mostWords = 3
-/** What says more than this and has a paper would push the steps out of sight: the paper stands for it. */
+/** If an entry has more rows and a PDF, only a link to the PDF is shown, so that the step buttons stay visible. */
 const mostRows = 10
 
 function Shown({ organisationId, whole, guide }: { organisationId: string; whole: CaseShown; guide: Guide }) {
@@ -73,11 +73,11 @@ function Shown({ organisationId, whole, guide }: { organisationId: string; whole
   const mayBegin = useMayBegin()
   const [isNext, setNext] = useState(false)
   const [opening] = whole.entries
-  // Whoever sends several alike writes only what is different.
+  // The organisation that opened the case can copy it into a new case and change only the differences.
   const isOwn = whole.organisationId === organisationId && mayBegin(guide.begins, organisationId)
-  // What an office reports for its place is nobody's own.
+  // A case that an office opens for its area has no individual applicant.
   const isForSomebody = whole.organisationId === null && peopleIn(opening?.answers ?? {}).length > 0
-  // What was said last stands where the next one judges: a visit, opinions, what a correction changed.
+  // Show the latest input (a visit, opinions, a correction) next to the step buttons, where the next handler decides.
   const said = whole.entries
     .map((entry, i) => ({
       entry,
@@ -87,7 +87,10 @@ function Shown({ organisationId, whole, guide }: { organisationId: string; whole
   const isLong = ({ entry, rows }: (typeof said)[number]) => entry.paper !== null && rows.length > mostRows
   const spoken = said.filter((one) => !isLong(one)).slice(-mostWords)
   const letter = said.findLast(isLong)?.entry
-  /** In the time line, what holds no more is called so. Of the opening that alone is told, since the rest stands above. */
+  /**
+   * Returns an entry's timeline rows and labels superseded answers. For the opening entry it returns only those, because the rest is shown
+   * above.
+   */
   const saidThen = (i: number) => {
     const overruled = overruledIn(guide, whole.entries, i, localize)
     return (i === 0 ? overruled : newIn(guide, whole.entries, i, localize)).map(([question, answer]): [string, string] => [
@@ -96,7 +99,7 @@ function Shown({ organisationId, whole, guide }: { organisationId: string; whole
     ])
   }
   const report = whole.procedure === 'whistle' && whole.end === null && opening?.answers['report']
-  // It may be read while the complaint is open.
+  // The case that a complaint refers to is readable only while the complaint is open.
   const about = whole.end === null ? complainedOf(whole) : undefined
   if (isNext)
     return (
@@ -214,7 +217,7 @@ function Said({ guide, form, answers }: { guide: Guide; form: string | null; ans
 
 const Rows = ({ rows }: { rows: readonly [question: string, answer: string][] }) => (rows.length === 0 ? null : <Facts facts={rows} />)
 
-/** Numbers in full, for whoever says why. */
+/** Reveals masked numbers. The request carries a purpose for the audit log. */
 function Reveal({ organisationId, whole, guide }: { organisationId: string; whole: CaseShown; guide: Guide }) {
   const t = useT()
   const localize = useLocalize()
@@ -248,7 +251,7 @@ function Reveal({ organisationId, whole, guide }: { organisationId: string; whol
   )
 }
 
-/** For the office that keeps the file, once the case is closed. */
+/** Lets the office that holds the case file erase its personal data after the case is closed. */
 function Erasing({ organisationId, whole }: { organisationId: string; whole: CaseShown }) {
   const t = useT()
   const language = useLanguage()

@@ -1,4 +1,4 @@
-/** Cases of one kind at an organisation, with the answers that lists show. */
+/** Table of an organisation's cases of one procedure, with a column for each `listed` question. */
 import { Button } from 'antd'
 import { listCases } from '#contract/core/cases'
 import { getProcedure } from '#contract/core/procedures'
@@ -19,9 +19,9 @@ type Row = ReturnsOf<typeof listCases>['items'][number]
 interface CaseTableProps {
   organisationId: string
   procedure: string
-  /** The answer by which they are filed, such as the year. */
+  /** Filters by the answer that the cases are filed under, such as the year. */
   filed?: string
-  /** For paper: nothing to press. */
+  /** Print mode: no buttons. */
   plain?: boolean
 }
 
@@ -66,11 +66,14 @@ export function CaseTable({ organisationId, procedure, filed, plain = false }: C
   )
 }
 
-/** A row holds these answers alone, so nothing here can tell when a question is asked: what is there is shown. */
+/**
+ * Returns the `listed` questions of the opening form. Ignores their conditions, because a list row lacks the answers needed to evaluate
+ * them.
+ */
 export const listedIn = (guide: Guide | undefined) =>
   Object.entries(guide === undefined ? {} : formOf(guide, guide.opens)).filter(([, { listed }]) => listed === true)
 
-/** What a case is, among cases of every kind: the procedure, and the answers that lists show. */
+/** Summarises a case for a mixed list: the procedure name and the `listed` answers. */
 export function CaseInWords({ row: { procedure, words, said } }: { row: Row }) {
   const localize = useLocalize()
   const guide = useOperation(getProcedure, { params: { code: procedure }, query: {} }).data

@@ -1,5 +1,7 @@
-/** 办件: what waits for this office with the first due on top, everything it had a hand in, a few numbers that open what they counted, one search; the case opens
- * beside the list. */
+/**
+ * Cases (办件): those waiting for this office (earliest deadline first), all that it has handled, counts that link to their lists, and a
+ * search. A case opens in the detail pane.
+ */
 import { Button, Input } from 'antd'
 import { useState } from 'react'
 import { Link } from 'wouter'
@@ -28,7 +30,7 @@ import { Counter } from './Counter.tsx'
 
 type Row = ReturnsOf<typeof listCases>['items'][number]
 const lists = ['waiting', 'all'] as const
-/** With those that a number opens. A new procedure is in them as soon as it has a case. */
+/** Includes the views that the counts link to. A new procedure appears in them with its first case. */
 const views = [...lists, ...caseMeasureNames]
 
 export function CasesPage() {
@@ -45,7 +47,7 @@ export function CasesPage() {
   const rows = request.data?.items ?? []
   const open = address.get('case')
   const opening = address.get('new') !== undefined
-  // An agency serves people; a party organisation writes down its own.
+  // An agency takes applications from residents. A party organisation opens its own cases.
   const serves = !usePermission()('read:organisation')
   const opens = serves ? 'console.cases.open' : 'console.cases.add'
   const columns = useColumns(view === 'waiting' && q === undefined)
@@ -135,7 +137,7 @@ export function CasesPage() {
 
 interface NumbersProps {
   organisationId: string
-  /** The one whose figure was pressed on 今天; else all together. */
+  /** The system whose count the user clicked on the Today page (今天). Undefined sums all systems. */
   system: string | undefined
   chosen: (typeof views)[number] | undefined
 }
@@ -158,7 +160,7 @@ function Numbers({ organisationId, system, chosen }: NumbersProps) {
   })
 }
 
-/** @param waiting until when this office is to have done its part; else until when the whole is promised */
+/** @param waiting true shows this office's deadline; false shows the deadline of the whole case */
 function useColumns(waiting: boolean): Column<Row>[] {
   const t = useT()
   const localize = useLocalize()
@@ -194,7 +196,7 @@ interface Group {
   rows: readonly Row[]
 }
 
-/** Steps that may be taken for many together, offered where several cases wait for the same. It says for whom before it is done. */
+/** Offers a bulk action when several cases wait for the same step. Lists the applicants' names for confirmation first. */
 function Together({ organisationId, rows }: { organisationId: string; rows: readonly Row[] }) {
   const t = useT()
   const localize = useLocalize()
@@ -222,7 +224,7 @@ function Together({ organisationId, rows }: { organisationId: string; rows: read
       setBatch(newId())
       ask(undefined)
     } catch {
-      // Said below.
+      // The error is rendered below.
     }
   }
   if (many.length === 0 && refused.length === 0) return null

@@ -1,4 +1,4 @@
-/** The certificate of a case at an office: how it stands, and printing it, issuing it again and taking it back. */
+/** Shows the status of a case's certificate, with actions to print, reissue and revoke it. */
 import { Button, Input, type InputRef } from 'antd'
 import { useState } from 'react'
 import { getCasePaper } from '#contract/core/caseDocuments'

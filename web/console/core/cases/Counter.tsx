@@ -1,4 +1,4 @@
-/** Something new among the cases: a party organisation writes down its own here; whoever is served by an agency is served at the counter. */
+/** Lets a party organisation choose the procedure for a new case. Agencies are redirected to the service counter. */
 import { Button } from 'antd'
 import { useState } from 'react'
 import { Redirect } from 'wouter'
@@ -22,7 +22,7 @@ export function Counter({ organisationId, onOpened }: CounterProps) {
   const begins = useBegins()
   const isParty = usePermission()('read:organisation')
   const all = useOperation(listProcedures, {})
-  // Ctrl-K leads straight to one of them.
+  // The command palette (Ctrl-K) links directly to a procedure.
   const given = useAddress().get('new')
   const [code, setCode] = useState(given === 'yes' ? undefined : given)
   if (!isParty) return <Redirect to={code === undefined ? '/counter' : `/counter?item=${code}`} replace />

@@ -1,4 +1,4 @@
-/** 资讯和公开: what can be read from here, what it says, and what may be done about it. */
+/** News and public notices (资讯和公开): published cases, their content, and the follow-up procedures that they offer. */
 import { Button } from 'antd'
 import { useLocation } from 'wouter'
 import { getProcedure } from '#contract/core/procedures'

@@ -1,4 +1,4 @@
-/** What an office may do in a case now, and the form of the step it chooses. */
+/** Buttons for the steps that an office can take in a case, and the form of the selected step. */
 import { useQueryClient } from '@tanstack/react-query'
 import { Button } from 'antd'
 import { Suspense, useState } from 'react'
@@ -15,7 +15,7 @@ import { PlaceLink } from '../../ui/PlaceLink.tsx'
 import { useUndo } from '../../ui/undo.tsx'
 import { CaseForm } from './CaseForm.tsx'
 
-/** @param known what its forms come filled in with */
+/** @param known prefilled answers for the step forms */
 export function Steps({
   organisationId,
   whole,
@@ -33,7 +33,7 @@ export function Steps({
   const queries = useQueryClient()
   const taking = useAction(takeStep)
   const [chosen, choose] = useState<CaseShown['steps'][number]>()
-  /** How many entries there were when the form was opened; undefined once they were told that it has changed. */
+  /** The case's entry count when the form was opened, for optimistic locking. Undefined after the user has seen a STALE_VERSION error. */
   const [seen, setSeen] = useState<number>()
   const [entryId, setEntryId] = useState(newId)
   const params = { organisationId, caseId: whole.id }
@@ -41,7 +41,7 @@ export function Steps({
     try {
       await taking.run({ params: { ...params, entryId }, body: { step: step.step, answers, seen: upon } })
     } catch (error) {
-      // Somebody else was quicker: what holds now is shown, and what was typed stays.
+      // Another user may have acted first. Reload the case and keep the typed answers.
       await queries.invalidateQueries()
       if ((error as Problem).code === 'STALE_VERSION') setSeen(undefined)
       return
@@ -51,7 +51,7 @@ export function Steps({
     setEntryId(newId())
     tell(t('console.cases.done', { step: localize(step.words) }))
   }
-  // The step for which a case waits stands first; one that somebody else has taken meanwhile is closed.
+  // List the awaited step first. An open form closes if another user has taken its step.
   const steps = whole.steps.toSorted((a, b) => Number(a.quiet) - Number(b.quiet))
   if (chosen !== undefined && steps.some(({ step }) => step === chosen.step)) {
     if (isElectionStep(whole.procedure, chosen))
@@ -69,7 +69,7 @@ export function Steps({
           </Button>
         </Suspense>
       )
-    // Once it has been corrected, what was typed upon the answers before is not found again.
+    // Part of the draft key, so that a draft based on old answers is not restored after a correction.
     const times = chosen.again ? whole.entries.slice(0, seen).filter(({ form }) => form === chosen.form).length : ''
     return (
       <CaseForm

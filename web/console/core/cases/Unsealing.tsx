@@ -1,4 +1,4 @@
-/** Who reported: asked for with a reason, and shown once a head has agreed. */
+/** Reveals a reporter's identity. The user gives a reason, and a head must approve. */
 import { Button, Input } from 'antd'
 import { useState } from 'react'
 import { unsealReporter } from '#contract/public-services/dispatch'
@@ -10,7 +10,7 @@ import { Field, FormError } from '../../ui/field/Field.tsx'
 export function Unsealing(params: { organisationId: string; caseId: string }) {
   const t = useT()
   const unsealing = useAction(unsealReporter)
-  // What was agreed to holds for this very reason, so it is still here afterwards.
+  // The approval is valid only for this exact reason, so keep the reason as a draft for the second request.
   const {
     value: { purpose },
     change,

@@ -1,4 +1,4 @@
-/** The procedures of one work area: a kind at a time, its cases, and the one that is open beside them. */
+/** Page for the procedures of one work area: a procedure selector, the cases, and a detail pane. */
 import { type ComponentType, useState } from 'react'
 import { useLocation, useSearch } from 'wouter'
 import { listCases } from '#contract/core/cases'
@@ -26,10 +26,10 @@ type Row = ReturnsOf<typeof listCases>['items'][number]
 type Kind = ReturnsOf<typeof listProcedures>['items'][number]
 export type WorkArea = Kind['area']
 
-/** Stands above a case that is open. */
+/** Rendered above the open case. */
 type Above = ComponentType<{ organisationId: string; caseId: string }> | undefined
 
-/** @param only the kinds that have this page to themselves */
+/** @param only procedure codes, for procedures that have their own page */
 export function Work({ area, only, Above }: { area?: WorkArea; only?: string | readonly string[]; Above?: Above }) {
   const { post } = useSession()
   const request = useOperation(listProcedures, {})
@@ -58,7 +58,7 @@ export function Work({ area, only, Above }: { area?: WorkArea; only?: string | r
 interface KindsProps {
   organisationId: string
   kinds: Kind[]
-  /** Where something waits, else an agency's own work; it stays open when that is done. */
+  /** The initial procedure: one with a waiting case, or else one for agencies. It stays selected after the waiting case is handled. */
   opensOn: string
   Above: Above
 }
@@ -69,7 +69,7 @@ function Kinds({ organisationId, kinds, opensOn, Above }: KindsProps) {
   const localize = useLocalize()
   const mayBegin = useBegins()
   const search = new URLSearchParams(useSearch())
-  // `say.what=…` fills in the question `what` of a new one.
+  // The URL parameter `say.<key>=…` prefills that question in a new case.
   const said = [...search].filter(([name]) => name.startsWith('say.'))
   const kind = kinds.find(({ code }) => code === search.get('kind')) ?? kinds.find(({ code }) => code === usual)
   const filters = useFilters({
@@ -141,7 +141,7 @@ function Kinds({ organisationId, kinds, opensOn, Above }: KindsProps) {
   )
 }
 
-/** Many kinds stand in groups, one in sight at a time. */
+/** Renders a tab for each group of procedures, if there are several groups. */
 function Groups({ kinds, open }: { kinds: Kind[]; open: Kind }) {
   const t = useT()
   const localize = useLocalize()
@@ -156,7 +156,7 @@ function Groups({ kinds, open }: { kinds: Kind[]; open: Kind }) {
   return links.length < 2 ? null : <Links className="tabs" label={t('console.cases.what')} links={links} />
 }
 
-/** @param named they are about people */
+/** @param named whether the cases are about people and need a name column */
 function useColumns(guide: Guide | undefined, named: boolean): Column<Row>[] {
   const t = useT()
   const said = useCaseColumns(guide)

@@ -1,4 +1,4 @@
-/** 内外网交换: what leaves, what arrives, and with whom this zone is paired. The same in both zones. */
+/** Exchange between the zones (内外网交换): outbound packages, inbound packages and pairing. Both zones use this page. */
 import { Button } from 'antd'
 import { useState } from 'react'
 import * as exchange from '#contract/core/exchange'
@@ -31,7 +31,7 @@ const otherOf = ({ zone }: Shown['now']) => exchange.zones.words[zone === 'extra
 const toneOf = (code: (typeof exchange.findings)[number]) =>
   code === 'TAKEN' || code === 'RECEIPT' ? 'ok' : code === 'TWICE' || code === 'LATE' ? 'calm' : 'bad'
 
-/** Packages are approved in their order, each by somebody who has not made it. */
+/** Returns the package that the user can approve next. Packages are approved in order, and never by their creator. */
 function toApprove({ packages }: Shown['now']) {
   const first = packages.filter(({ state }) => state === 'MADE').pop()
   return first?.isMine === false ? first : undefined
@@ -45,7 +45,7 @@ export function ExchangePage() {
   const [openId, open] = useState<string | null>()
   const close = () => open(null)
   const next = request.data && toApprove(request.data)
-  // Whoever comes to approve finds the earliest package open, and after it the next.
+  // By default, open the oldest package that the user can approve, and then the next one.
   const one = openId === undefined ? next : request.data?.packages.find(({ id }) => id === openId)
   const list = (
     <QueryBoundary asked={request}>
@@ -124,7 +124,7 @@ function Leaving({ now, onOpen }: Shown & { onOpen: (id: string) => void }) {
 function Arriving({ now }: Shown) {
   const t = useT()
   const language = useLanguage()
-  // The journal knows no names of files.
+  // Track unreadable files here, because the journal does not store file names.
   const [unread, setUnread] = useState<string[]>([])
   const bring = useAsyncAction(async (files: File[]) => {
     setUnread([])

@@ -1,4 +1,4 @@
-/** What a package holds, for whoever approves it. */
+/** Shows the contents of a package to its approver. */
 import { Button, Checkbox } from 'antd'
 import { useState } from 'react'
 import { approvePackage, type getExchange, getSummary, unpackPackage } from '#contract/core/exchange'
@@ -9,7 +9,7 @@ import { useAction, useOperation } from '../../../shared/query.ts'
 import { FormError } from '../../ui/field/Field.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 
-/** Every field as it leaves. One that has no words yet stands under its name in the list of released things. */
+/** Shows every field exactly as it is exported. A field without a translation uses its name from the list of released fields. */
 function Fields({ whole }: { whole: string }) {
   const t = useT()
   const shown = (value: unknown) =>
@@ -28,7 +28,7 @@ function Fields({ whole }: { whole: string }) {
 
 interface SummaryProps {
   one: ReturnsOf<typeof getExchange>['packages'][number]
-  /** It is the one that this person can approve now. */
+  /** True if the user can approve this package now. */
   isNext: boolean
   onDone: () => void
 }

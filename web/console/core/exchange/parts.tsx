@@ -1,4 +1,4 @@
-/** The two ways in which something of the other zone gets here: as files, and typed. */
+/** Inputs for data from the other zone: files and typed codes. */
 import { Button, Input } from 'antd'
 import { useRef, useState } from 'react'
 import { useT } from '../../../shared/i18n.ts'

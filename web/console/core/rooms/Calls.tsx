@@ -3,7 +3,7 @@ import { Ringing } from '../../../shared/core/rooms/Ringing.tsx'
 import { useSession } from '../../../shared/session.tsx'
 import { consolePath } from '../../ui/navigation.ts'
 
-/** Calls that come in on the console. */
+/** Shows incoming video calls in the console. */
 export function Calls() {
   const [, go] = useLocation()
   const { post } = useSession()

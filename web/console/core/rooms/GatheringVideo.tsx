@@ -1,4 +1,4 @@
-/** The video of a gathering stands above its roll and its minutes, so that the recorder has all on one page. */
+/** Shows a gathering's video above its attendance and minutes, so that the recorder needs only one page. */
 import type { Gathering } from '../../../shared/party-life/meetings/gathering.ts'
 import { ByVideo, GatheringRoom } from '../../../shared/core/rooms/Hybrid.tsx'
 import { useT } from '../../../shared/core/rooms/translations.ts'

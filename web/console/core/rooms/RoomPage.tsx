@@ -1,4 +1,4 @@
-/** A room by itself on the console: a call that was made or answered here. */
+/** Full-page video room for a call that was started or answered in the console. */
 import { getRoomRecord } from '#contract/core/rooms'
 import { useOperation } from '../../../shared/query.ts'
 import { Room } from '../../../shared/core/rooms/Room.tsx'

@@ -1,4 +1,7 @@
-/** 本机构: what the head of a government agency keeps right: name, address, telephone and hours, which department answers for what, and which of those below is closed. */
+/**
+ * My agency (本机构). The head of an agency edits its name, address, phone and hours, assigns matters to departments, and closes
+ * subordinate agencies.
+ */
 import { getAgency, matters } from '#contract/directory/agencies'
 import { useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'

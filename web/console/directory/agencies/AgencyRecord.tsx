@@ -12,13 +12,13 @@ export type Agency = ReturnsOf<typeof getAgency>['departments'][number]
 
 interface AgencyRecordProps {
   agency: Agency
-  /** Of whose place it is; says who answers for what. */
+  /** The government of the agency's area, which assigns the matters. */
   government: Agency
-  /** The government and those below it. */
+  /** The government and its subordinate agencies. */
   all: readonly Agency[]
 }
 
-/** What an agency says of itself, and what it answers for. */
+/** Shows an agency's details and the matters that it is responsible for. */
 export function AgencyRecord({ agency, government, all }: AgencyRecordProps) {
   const t = useT()
   const charging = useAction(putCharge)

@@ -12,7 +12,10 @@ interface Named {
   name: string
 }
 
-/** Closes an agency: who takes over, by which document, and what follows. @param others who can take over */
+/**
+ * Closes an agency. Asks for the successor and the authorising document, and explains the effects.
+ * @param others possible successors
+ */
 export function Closing({ agency: { id, name }, others }: { agency: Named; others: readonly Named[] }) {
   const t = useT()
   const closing = useAction(closeAgency)

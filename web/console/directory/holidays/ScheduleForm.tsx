@@ -13,7 +13,7 @@ import { YearCalendar } from './YearCalendar.tsx'
 interface ScheduleFormProps {
   organisationId: string
   initial: HolidaySchedule
-  /** Of the entered schedule; 0 when there is none. */
+  /** Version of the stored schedule, or 0 if there is none. */
   version: number
   onClose: () => void
 }
@@ -48,7 +48,7 @@ export function ScheduleForm({ organisationId, initial, version, onClose }: Sche
         aria-label={t('holidays.title', { year })}
         onSubmit={(event) => {
           event.preventDefault()
-          // The refusal is shown from `saving.problem`.
+          // The error is shown from `saving.problem`.
           save().catch(() => {})
         }}
       >

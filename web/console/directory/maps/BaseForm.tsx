@@ -1,4 +1,4 @@
-/** One kind of base map of a government's area: what holds now, removing it, and loading another. */
+/** Shows, removes or replaces one kind of base map for a government's area. */
 import { Button } from 'antd'
 import { type baseKinds, getMap, putBase, removeBase } from '#contract/directory/maps'
 import { useT } from '../../../shared/i18n.ts'

@@ -2,7 +2,10 @@ import { useState } from 'react'
 import { mostFileBytes } from '#contract/directory/maps'
 import { useT } from '../../../shared/i18n.ts'
 
-/** Chooses a GeoJSON file and reads it. The rest ties it to a label. @param onText answers with what is wrong, if something is */
+/**
+ * Lets the user choose a GeoJSON file and reads it. The remaining props link it to a label.
+ * @param onText returns an error message if the text is invalid
+ */
 export function FileText({ onText, ...rest }: { onText: (text: string) => string | void }) {
   const t = useT()
   const [read, setRead] = useState<{ name: string; wrong: string | void }>()
@@ -12,7 +15,7 @@ export function FileText({ onText, ...rest }: { onText: (text: string) => string
     const isLarge = file.size > mostFileBytes
     const wrong = onText(isLarge ? '' : await file.text().catch(() => ''))
     setRead({ name: file.name, wrong: isLarge ? t('console.map.large', { most: mostFileBytes / 1e6 }) : wrong })
-    // The same file may be chosen again once it is put right.
+    // Reset the input, so that the user can choose the same file again after fixing it.
     input.value = ''
   }
   return (

@@ -1,4 +1,4 @@
-/** A spot or an outline at a desk: on the map of the area of whoever keeps it; an outline also from a file. */
+/** Input for a point or an outline on the map of the organisation's area. An outline can also be loaded from a file. */
 import { getAgency } from '#contract/directory/agencies'
 import { getOrganisation } from '#contract/directory/organisations'
 import { boundariesIn } from '#procedures'
@@ -11,7 +11,7 @@ import { FileText } from './FileText.tsx'
 import './map.css'
 import './translations.ts'
 
-/** @param organisationId empty for that of the post */
+/** @param organisationId an empty string means the organisation of the current post */
 export function GroundControl({ organisationId, ...field }: GroundProps & { organisationId: string }) {
   const t = useT()
   const localize = useLocalize()

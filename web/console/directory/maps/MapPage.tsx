@@ -1,4 +1,4 @@
-/** 地图: the area of an agency down to its villages, where grids are drawn. The head of a government loads the base maps here. */
+/** Map (地图) of an agency's area, down to the villages, where users draw grids. The head of a government also uploads base maps here. */
 import { Button } from 'antd'
 import { useState } from 'react'
 import { getAgency, listAnswering } from '#contract/directory/agencies'

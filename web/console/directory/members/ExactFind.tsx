@@ -1,4 +1,7 @@
-/** One member by the exact identity or phone number: a field of its own, for what is typed here is never searched in part. */
+/**
+ * Finds a member by full identity number or phone number. It is separate from the name search because these numbers are never matched
+ * partially.
+ */
 import { Button, Input, type InputRef, Popover } from 'antd'
 import { type FormEvent, useState } from 'react'
 import { findMember } from '#contract/directory/members'

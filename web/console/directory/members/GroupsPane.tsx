@@ -1,4 +1,4 @@
-/** 党小组 of a branch, beside the list of its members: set up, changed and ended here. */
+/** Pane for creating, editing and dissolving the party groups (党小组) of a branch. */
 import { Button } from 'antd'
 import { type FormEvent, useState } from 'react'
 import { type Branch, type Group, useGroupForm, useGroups, useGroupWords } from '../../../shared/directory/members/groups.ts'
@@ -12,7 +12,7 @@ import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 export function GroupsPane({ branchId }: { branchId: string }) {
   const t = useT()
   const asked = useGroups(branchId)
-  /** Which one is written about; null: a new one. */
+  /** The group being edited, or null for a new group. */
   const [open, setOpen] = useState<Group | null>()
   const close = () => setOpen(undefined)
   return (

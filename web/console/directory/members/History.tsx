@@ -1,4 +1,4 @@
-/** What has happened to a member, each with its paper; and where the next change or a transfer is written down. */
+/** A member's status changes with their documents, and buttons to record a new change or a transfer. */
 import { Button } from 'antd'
 import { useState } from 'react'
 import { memberChanges } from '#contract/directory/members'

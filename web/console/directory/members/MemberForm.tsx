@@ -1,4 +1,4 @@
-/** The 16 national items of a member, asked once. A newer version is shown before it is replaced. */
+/** Form for the 16 national data items of a member. If another user has saved a newer version, the form shows it before overwriting it. */
 import { Button } from 'antd'
 import { getMember, putMember } from '#contract/directory/members'
 import { call } from '../../../shared/client.ts'
@@ -15,7 +15,7 @@ interface MemberFormProps {
   branchId: string
   memberId: string
   saved: Input
-  /** What is on record; null for somebody new. */
+  /** The stored record, or null for a new member. */
   latest: Member | null
   onDone: () => void
 }
@@ -34,7 +34,7 @@ export function MemberForm({ branchId, memberId, saved, latest, onDone }: Member
       action={saving}
       onSend={(input) => saving.run({ params, body: { ...input, identityNumber: input.identityNumber.toUpperCase() } })}
       readAgain={async () => {
-        // Numbers are masked on record and stay as they were typed.
+        // The server returns masked numbers, so keep the typed ones.
         const { identityNumber, phone } = draft.value
         return filled(await call(getMember, { params }), { identityNumber, phone })
       }}

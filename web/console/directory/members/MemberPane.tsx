@@ -8,14 +8,14 @@ import { blank, filled, type Input } from './input.ts'
 
 interface MemberPaneProps {
   branchId: string
-  /** Null when somebody new is registered. */
+  /** Null when registering a new member. */
   memberId: string | null
-  /** The id of who is registered. */
+  /** The id to give the new member. */
   newId: string
   onDone: (memberId: string) => void
 }
 
-/** The record of one member: read, or being written. */
+/** Shows or edits one member. */
 export function MemberPane({ branchId, memberId, newId, onDone }: MemberPaneProps) {
   if (memberId === null) return <MemberForm branchId={branchId} memberId={newId} saved={blank} latest={null} onDone={() => onDone(newId)} />
   return <Known branchId={branchId} memberId={memberId} />

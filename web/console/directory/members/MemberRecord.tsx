@@ -13,11 +13,11 @@ import { Reveal } from './Reveal.tsx'
 import { Transfer } from './Transfer.tsx'
 import { useCodeWords } from './translations.ts'
 
-/** All that is on record of a member. The numbers stay masked until somebody says what for. */
+/** Shows a member's full record. Identity and phone numbers stay masked until the user states a purpose. */
 export function MemberRecord({ member, onEdit }: { member: Member; onEdit: (numbers: Numbers) => void }) {
   const t = useT()
   const may = usePermission()
-  // How somebody is reached does not cross.
+  // Contact details are not copied to the intranet.
   const isWhole = useSession().me.zone !== 'intranet'
   const words = useCodeWords()
   const language = useLanguage()

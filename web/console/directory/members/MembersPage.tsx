@@ -16,7 +16,7 @@ import { ExactFind } from './ExactFind.tsx'
 import { GroupsPane } from './GroupsPane.tsx'
 import { MemberPane } from './MemberPane.tsx'
 
-/** 党员: the members of a branch or of everything below, and the record of one beside the list. */
+/** Lists the members (党员) of a branch or a whole subtree, with a detail pane. */
 export function MembersPage({ organisation }: { organisation: Organisation }) {
   const t = useT()
   const may = usePermission()

@@ -1,4 +1,7 @@
-/** The full numbers, for a purpose that is kept on record and that the person can read. Editing needs them, so it says so first. */
+/**
+ * Reveals a member's identity and phone numbers. The purpose is audited, and the member can read it. Editing needs the numbers, so it also
+ * asks for a purpose first.
+ */
 import { Button } from 'antd'
 import { useState } from 'react'
 import { revealIdentity } from '#contract/directory/members'
@@ -12,7 +15,7 @@ import type { Member } from './member.ts'
 
 interface RevealProps {
   member: Member
-  /** Absent when the post may not write. */
+  /** Undefined if the post has no write permission. */
   onEdit: ((numbers: Numbers) => void) | undefined
 }
 

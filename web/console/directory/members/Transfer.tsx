@@ -1,4 +1,4 @@
-/** 转接组织关系: a member goes to another branch. What ends with it is said before. */
+/** Transfers a member to another branch (转接组织关系). The form first explains which offices and seats will end. */
 import { Button } from 'antd'
 import { useState } from 'react'
 import { transferMember } from '#contract/directory/members'
@@ -43,7 +43,7 @@ export function Transfer({ member }: { member: Member }) {
       }
       onDone={(moved) => {
         toast(t('console.transfer.done', { name, branch: moved.organisationName }))
-        // The record is opened where it is now.
+        // Reopen the member under the new branch.
         address.set({ member: `${moved.organisationId}~${id}` })
       }}
       act={t('console.transfer.do')}

@@ -1,9 +1,9 @@
-/** Codes of the national standards, in the order of the standards: GB/T 3304 (peoples) and GB/T 4658 (education). */
+/** Codes from GB/T 3304 (ethnic groups) and GB/T 4658 (education), in the order of those standards. */
 import * as standards from '#contract/codes'
 
 export const ethnicities = standards.ethnicities.toSorted()
 export const educations = standards.educations.toSorted()
 
-/** A code on record may be one that the form does not offer: it stays. */
+/** Adds the stored code to the options if it is missing, so that editing does not lose it. */
 export const withOwn = (codes: readonly string[], own: string): string[] =>
   own === '' || codes.includes(own) ? [...codes] : [...codes, own]

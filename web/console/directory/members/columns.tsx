@@ -17,7 +17,7 @@ export const stageTones: Record<Row['stage'], Tone> = {
   FORMER: 'calm',
 }
 
-/** Columns of the list; the branch is named only when more than one is shown. */
+/** Returns the columns of the member list. The branch column appears only if the organisation has children. */
 export function useMemberColumns({ children }: { children: number }): Column<Row>[] {
   const t = useT()
   const language = useLanguage()

@@ -4,13 +4,13 @@ import type { Member } from './member.ts'
 
 export type Input = z.output<typeof MemberInput>
 
-/** The full numbers of a member, as revealed for a purpose. */
+/** A member's unmasked identity and phone numbers. */
 export interface Numbers {
   identityNumber: string
   phone: string | null
 }
 
-/** Somebody who is not registered yet; most who join are full members in contact at home. */
+/** Defaults for a new member. Most are full members who are in contact and live locally. */
 export const blank: Input = {
   name: '',
   gender: '1',
@@ -35,7 +35,7 @@ export const blank: Input = {
   reason: '',
 }
 
-/** What is on record, as a form takes it. */
+/** Converts a stored member to form values. */
 export function filled(member: Member, numbers: Numbers): Input {
   const { name, gender, ethnicity, bornOn, education, stage, joinedOn, fullMemberOn, branchSince, work, landline, address } = member
   const { membership, contact, lostContactSince, mobility, flowDestination, groupId, version } = member
@@ -64,7 +64,7 @@ export function filled(member: Member, numbers: Numbers): Input {
   }
 }
 
-/** The date of birth that an identity number carries, when it carries one. */
+/** Extracts the date of birth from an identity number, or returns undefined. */
 export function bornOnOf(identityNumber: string): string | undefined {
   const found = /^\d{6}(\d{4})(\d{2})(\d{2})\d{3}[\dXx]$/.exec(identityNumber)
   if (found === null) return undefined

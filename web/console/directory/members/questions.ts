@@ -10,7 +10,7 @@ import { bornOnOf, type Input } from './input.ts'
 import type { Member } from './member.ts'
 import { useCodeWords } from './translations.ts'
 
-/** What is asked of a member: who it is, and where the person stands, on four axes that say nothing about each other. */
+/** Returns the fields of the member form: personal details, and four independent statuses (stage, membership, contact, mobility). */
 export function useMemberQuestions(
   branchId: string,
   { value: input }: Draft<Input>,
@@ -49,7 +49,7 @@ export function useMemberQuestions(
           hint: t('console.member.identityHint'),
           longest: 18,
           wide: true,
-          // What was declared is never overwritten by what the number says.
+          // Never overwrite an entered date of birth with the one in the identity number.
           also: (number) => (input.bornOn === '' ? { bornOn: bornOnOf(number ?? '') ?? '' } : {}),
         },
         bornOn: { ...day('bornOn'), also: (bornOn) => ({ bornOn: bornOn ?? '' }) },

@@ -22,7 +22,7 @@ interface RuleRecordProps {
   rule: RuleHere
 }
 
-/** One rule: what it says here, what it says in general, what was laid down when, and the way to lay down something else. */
+/** Shows one rule: its local and default values, its history of local overrides, and a form for a new override. */
 export function RuleRecord({ organisation, rule }: RuleRecordProps) {
   const t = useT()
   const localize = useLocalize()
@@ -70,7 +70,7 @@ export function RuleRecord({ organisation, rule }: RuleRecordProps) {
   )
 }
 
-/** The form starts from how the rule reads now. */
+/** Edits a local override, starting from the rule's current values. */
 function Lay({ organisation, rule, onDone }: RuleRecordProps & { onDone: () => void }) {
   const t = useT()
   const localize = useLocalize()
@@ -130,7 +130,7 @@ interface ValueProps {
   id?: string
 }
 
-/** A number, or one of the few words the rule leaves open. */
+/** Edits one parameter: a number, or one of the rule's allowed options. */
 function Value({ parameter: { value, choices }, onChange, ...rest }: ValueProps) {
   const localize = useLocalize()
   return choices === undefined ? (

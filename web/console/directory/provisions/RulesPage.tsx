@@ -1,4 +1,4 @@
-/** 规则: every rule as it reads here today, and what this province, prefecture or county has laid down itself. */
+/** Rules (规则): the values in effect here today, and the overrides of this province, prefecture or county. */
 import { listRules } from '#contract/directory/provisions'
 import { paramsInWords } from '#rules'
 import { dynamicKey, useLocalize, useT } from '../../../shared/i18n.ts'

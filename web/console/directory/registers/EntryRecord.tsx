@@ -1,4 +1,4 @@
-/** One entry: what it says, how it came to that, and the form that puts it right. */
+/** One register entry: its values, its change history and its edit form. */
 import { Button } from 'antd'
 import { Suspense, useState } from 'react'
 import { getEntry, putEntry } from '#contract/directory/registers'
@@ -97,7 +97,7 @@ export function EntryRecord({ organisationId, register, entryId }: EntryProps) {
   )
 }
 
-/** Printed and put beside the exhibit. */
+/** Shows the QR code to print and display next to an exhibit. */
 function Scan({ entryId }: { entryId: string }) {
   const t = useT()
   const address = `${platformOrigin()}/exhibits/${entryId}`
@@ -114,7 +114,7 @@ export function EntryForm({ organisationId, register, entryId, before, onDone }:
   const t = useT()
   const tell = useUndo()
   const saving = useAction(putEntry)
-  // What was seen when the form was opened: whoever was quicker is not overwritten.
+  // Keep the version from when the form opened, so that saving cannot overwrite another user's edit.
   const [seen] = useState(before)
   const [until, setUntil] = useState(before?.until ?? null)
   async function save(answers: Answers, clear: () => void) {
@@ -122,7 +122,7 @@ export function EntryForm({ organisationId, register, entryId, before, onDone }:
     try {
       await saving.run({ params: { organisationId, register: register.code, entryId }, body })
     } catch {
-      // Said at its question.
+      // The form shows the error next to its field.
       return
     }
     clear()

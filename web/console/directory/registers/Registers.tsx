@@ -1,4 +1,4 @@
-/** 名册: what an organisation and those below it have — one register at a time, an entry or a sheet beside it. */
+/** Registers (名册) of an organisation and its subtree. Shows one register at a time, with a detail pane for an entry. */
 import { Button } from 'antd'
 import { isAgency } from '#contract/roles'
 import { getRegisterBook } from '#contract/portal/papers'
@@ -24,27 +24,27 @@ import { type Entry, fieldsOf, type Register } from './register.ts'
 
 interface RegistersProps {
   organisationId: string
-  /** Does it stand in the tree of the government? */
+  /** True for a government agency, false for a party organisation. */
   ofAgency: boolean
-  /** Is it the party committee of a province, prefecture or county? That reads the stations of its area too. */
+  /** True for the party committee of a province, prefecture or county, which can also read the stations in its area. */
   leadsArea?: boolean
 }
 
-/** Of the organisation one looks at. */
+/** Shows the registers of the selected organisation. */
 export const RegistersPage = ({ organisation }: { organisation: Organisation }) => (
   <Registers organisationId={organisation.id} ofAgency={false} leadsArea={organisation.kind === 'LOCAL_COMMITTEE'} />
 )
 
-/** Of the agency in which somebody acts. */
+/** Shows the registers of the current post's agency or organisation. */
 export function OwnRegisters() {
   const { post } = useSession()
   return post && <Registers organisationId={post.organisationId} ofAgency={isAgency({ kind: post.organisationKind })} />
 }
 
-/** 值班表, beside the hand-overs and swaps that it is about. */
+/** Shows the duty roster (值班表) as its own page, next to the pages for handovers and swaps. */
 export const Roster = () => <Alone register="shifts" />
 
-/** 共建资源, beside the agreements and projects. */
+/** Shows co-building resources (共建资源) as their own page, next to the pages for agreements and projects. */
 export const Offers = () => <Alone register="resources" />
 
 function Alone({ register }: { register: string }) {
@@ -95,7 +95,7 @@ function One({ organisationId, registers }: { organisationId: string; registers:
   const book = useFile(() => callForFile(getRegisterBook, { params }))
   if (register === undefined) return null
   const keeps = may(register.isPlace ? 'change:agency' : 'keep:register', organisationId)
-  // Those above a station draw its grids on the page 地图.
+  // Agencies above a station draw its grids on the map page (地图) instead.
   const adds = keeps && !register.isPlace && (code !== 'grids' || post?.organisationKind === 'STATION')
   return (
     <ListPage

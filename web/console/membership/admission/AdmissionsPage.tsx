@@ -1,4 +1,6 @@
-/** 发展党员 at a desk: everybody who is on their way, at a branch or below a committee, and the way of one beside them. */
+/**
+ * Admission of members (发展党员): the candidates of a branch or a committee's subtree, with one candidate's progress in the detail pane.
+ */
 import { Button } from 'antd'
 import { getAdmission, listAdmissions } from '#contract/membership/admission'
 import { Application, HandedDown, Joining } from '../../../shared/membership/admission/Beginning.tsx'

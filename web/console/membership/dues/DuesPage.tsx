@@ -6,7 +6,7 @@ import { Empty } from '../../../shared/states.tsx'
 import { pathTo } from '../../ui/address.ts'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
 
-/** 党费: each organisation reads its own book, and none of those below. */
+/** Shows the dues (党费) ledger. An organisation can read only its own ledger, not those of its subordinates. */
 export function DuesPage({ organisation }: { organisation: Organisation }) {
   const t = useT()
   const { post } = useSession()

@@ -1,4 +1,4 @@
-/** 名册核对: what differs from the national roster, person by person and item by item. */
+/** Roster comparison (名册核对): differences from the national roster, by person and field. */
 import { Button } from 'antd'
 import { useState } from 'react'
 import {

@@ -23,7 +23,7 @@ export function RosterFiles({ organisationId }: { organisationId: string }) {
 function Out(params: { organisationId: string }) {
   const t = useT()
   const may = usePermission()
-  // It is still there for whoever comes back once the other person has agreed.
+  // Keep the purpose as a draft, because the user repeats the request after the second approver agrees.
   const draft = useDraft(`roster.${params.organisationId}`, { purpose: '' })
   const { purpose } = draft.value
   const { take, taking, problem } = useFile((isFull: boolean) =>

@@ -1,4 +1,4 @@
-/** 党内统计: a year in figures, each of which opens into its names beside them. */
+/** Party statistics (党内统计) for one year. Clicking a figure lists the names that it counts. */
 import { Button } from 'antd'
 import { useState } from 'react'
 import type { z } from 'zod'
@@ -103,7 +103,7 @@ function Standing({ year: { state, locked, lockBy: due } }: { year: Year }) {
   return <StatusBadge tone={tones[state]}>{t(`statistics.state.${state}`, { day, name: locked?.byName })}</StatusBadge>
 }
 
-/** Of an organisation too large to be counted at once. */
+/** Starts and tracks the background count for an organisation that is too large to count in one request. */
 function Counting({ params, year: { counting, figures, state } }: { params: Params; year: Year }) {
   const t = useT()
   const language = useLanguage()
@@ -127,7 +127,7 @@ function Counting({ params, year: { counting, figures, state } }: { params: Para
   )
 }
 
-/** Locking cannot be undone, so it says what it means and is asked once more. */
+/** Renders the lock and export buttons. Locking cannot be undone, so it explains the effect and asks for confirmation. */
 function Acts({ params, year: { state, figures, name, year } }: { params: Params; year: Year }) {
   const t = useT()
   const mayLock = usePermission()('change:organisation')

@@ -1,4 +1,4 @@
-/** The figures of a year: from last year's end to this one's, and the tables. */
+/** A year's statistics: the changes from last year's total to this year's, and the breakdown tables. */
 import type { z } from 'zod'
 import type { Statistics } from '#contract/membership/statistics'
 import type { Words } from '#contract/vocabulary'
@@ -9,7 +9,7 @@ type Figures = NonNullable<z.output<typeof Statistics>['figures']>
 
 const signed = (count: number) => (count > 0 ? `+${count}` : count < 0 ? `−${-count}` : '0')
 
-/** What a cell is called, of this year or the last. */
+/** Finds the label of a cell of this year or last year. */
 export const wordsOf = ({ changes, unexplained, tables }: Figures, wanted: string): Words | undefined =>
   [...changes, ...unexplained, ...tables.flatMap(({ rows }) => rows)].find(({ cell }) => wanted === cell || wanted === `before.${cell}`)
     ?.words

@@ -1,4 +1,4 @@
-/** 在途转接: what leaves or comes, what is stuck first and at whom; the case opens beside it. */
+/** Transfers in progress (在途转接), inbound and outbound. Stuck transfers come first and show where they wait. */
 import { Button } from 'antd'
 import { useId, useState } from 'react'
 import type { ReturnsOf } from '#contract/operation'
@@ -29,10 +29,10 @@ export function TransfersPage({ organisation: { id: organisationId, kind } }: { 
   const isOwn = useSession().post?.organisationId === organisationId
   const request = useOperation(listTransfers, { params: { organisationId } })
   const columns = useColumns()
-  // A case stays open beside the list when it has ended and left it.
+  // Remember each case's organisation, so that the detail pane stays open after the case ends and leaves the list.
   const [places] = useState(() => new Map<string, string>())
   for (const { caseId, at } of request.data?.items ?? []) places.set(caseId, at)
-  // A member's transfer begins at their branch, also where a committee writes it down.
+  // A member's transfer always starts at their branch, even when a committee enters it.
   const kinds = isOwn ? ofCommittee.filter((code) => begins({ code })) : kind.endsWith('BRANCH') ? (['transfer'] as const) : []
   return (
     <ListPage

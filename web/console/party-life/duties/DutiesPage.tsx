@@ -19,11 +19,11 @@ import { ToHelp } from './ToHelp.tsx'
 
 const nothingChosen = { state: undefined, rule: undefined, period: undefined, from: undefined, until: undefined, duty: undefined }
 
-/** 应办事项: what the rules ask of this organisation and those below it, with the reason for each. */
+/** Lists the duties (应办事项) that the rules give this organisation and its subtree, each with its reason. */
 export function DutiesPage({ organisation }: { organisation: Organisation }) {
   const t = useT()
   const address = useAddress()
-  // A superior begins with whom to help, unless a link asks for certain duties.
+  // A superior first sees the organisations that need help, unless the URL filters for specific duties.
   const helping =
     organisation.children > 0 && ['view', 'state', 'rule', 'duty', 'from', 'until'].every((name) => address.get(name) === undefined)
   const other = organisation.children > 0 && (

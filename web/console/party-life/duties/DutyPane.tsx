@@ -11,7 +11,7 @@ import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import { Rule } from '../../ui/list/Why.tsx'
 import { type Duty, dutyTones } from './columns.tsx'
 
-/** One duty: its sentence, the gatherings that count for it, and the rule behind it with its article. */
+/** Shows one duty: its explanation, the gatherings that count towards it, and its rule and article. */
 export function DutyPane({ duty, selectedId }: { duty: Duty; selectedId: string }) {
   const t = useT()
   const localize = useLocalize()

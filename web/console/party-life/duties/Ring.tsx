@@ -7,7 +7,7 @@ import { usePermission } from '../../ui/permissions.ts'
 
 export type Helped = z.output<typeof listToHelp.returns>['items'][number]
 
-/** The secretary to ring. */
+/** Shows the secretary to call, with a button that reveals the phone number. */
 export function Ring({ secretary: { organisationId, organisationName, memberId, name } }: { secretary: NonNullable<Helped['secretary']> }) {
   const t = useT()
   const may = usePermission()

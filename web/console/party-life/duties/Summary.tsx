@@ -9,13 +9,13 @@ import { dutyTones } from './columns.tsx'
 interface SummaryProps {
   items: z.output<typeof summariseDuties.returns>['items']
   chosen: { ruleId?: string | undefined; period?: string | undefined; state?: string | undefined }
-  /** Pressed again, a number closes. */
+  /** Called with an empty filter when the user clicks the selected count again. */
   onChoose: (chosen: { rule?: string; period?: string; state?: string }) => void
 }
 
 const shown = dutyStates.filter((state) => state !== 'NOT_APPLICABLE')
 
-/** Counts of the current period, rule by rule. Numbers only: no shares, no order among organisations. Each opens its rows. */
+/** Shows the current period's counts by rule. Each count filters the list. There are deliberately no percentages or rankings. */
 export function Summary({ items, chosen, onChoose }: SummaryProps) {
   const t = useT()
   const isChosen = (item: { ruleId: string; period: string }, state: string) =>

@@ -6,7 +6,10 @@ import { Listing } from '../../ui/list/Listing.tsx'
 import { Tools } from '../../ui/list/ListPage.tsx'
 import { type HelpRow, useHelpColumns } from './columns.tsx'
 
-/** 帮一把: what was not done in time and what this month still lacks, in the order of areas, each with what help would do. No number, no rank. */
+/**
+ * Lists organisations that need help (帮一把), in area order: missed duties, duties still open this month, and suggested help. It shows no
+ * counts or rankings.
+ */
 export function ToHelp({ organisationId, other }: { organisationId: string; other: ReactNode }) {
   const t = useT()
   const columns = useHelpColumns()

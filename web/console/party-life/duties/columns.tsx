@@ -38,7 +38,7 @@ export function useDutyColumns(named: boolean): Column<Duty>[] {
       title: t('console.duties.state'),
       cell: (row) => <StatusBadge tone={dutyTones[row.state]}>{t(dutyStates.words[row.state])}</StatusBadge>,
     },
-    // Beside other branches a count would be a comparison; it stands in the record.
+    // In a list of several branches a count would invite comparison, so it appears only in the detail pane.
     !named && { key: 'done', title: t('console.duties.done'), cell: (row) => `${row.done} / ${row.required}`, number: true },
     { key: 'why', title: t('console.duties.sentence'), cell: (row) => <span className="quiet">{localize(row.why)}</span>, spare: true },
   ]
@@ -47,11 +47,11 @@ export function useDutyColumns(named: boolean): Column<Duty>[] {
 
 export type HelpRow = Helped['items'][number] & {
   organisation: Helped
-  /** The organisation is named once. */
+  /** True for an organisation's first row, the only one that shows its name. */
   first: boolean
 }
 
-/** What is missing and what help would do. Nothing to count, nothing to sort by. */
+/** Returns columns for the missing duty and the suggested help. There are deliberately no counts and no sorting. */
 export function useHelpColumns(): Column<HelpRow>[] {
   const t = useT()
   const localize = useLocalize()

@@ -1,4 +1,7 @@
-/** A place: any area of the province by characters, pinyin or initials, or one of the other provinces. Codes and words, never where somebody is. */
+/**
+ * Selects an area of this province (by Chinese characters, pinyin or initials) or another province. It gives a code and a name, never a
+ * person's location.
+ */
 import { CaretDownOutlined } from '@ant-design/icons'
 import { Select } from 'antd'
 import { type ReactNode, useState } from 'react'
@@ -10,14 +13,14 @@ import { useOperation } from '../../../shared/query.ts'
 import './translations.ts'
 
 export interface Area {
-  /** Twelve digits here, six for another province. */
+  /** Twelve digits within this province, six for another province. */
   code: string
   name: string
 }
 
 interface AreaFieldProps {
   code: string | null
-  /** Its name where it is known already. */
+  /** The area's name, if the caller already has it. */
   name?: string
   onArea: (area: Area | null) => void
   placeholder?: string
@@ -61,7 +64,7 @@ export function AreaField({ code, name, onArea, placeholder, onlyHere = false, .
       showSearch={{ filterOption: false, onSearch: setQ }}
       allowClear
       suffixIcon={<CaretDownOutlined aria-hidden />}
-      // With its name, since what is looked for now need not hold it.
+      // Pass the label with the value, because the current search results may not include the selected area.
       labelInValue
       value={code === null ? null : { value: code, label: named }}
       placeholder={placeholder ?? t('console.floating.areaPlaceholder')}
@@ -79,7 +82,7 @@ export function AreaField({ code, name, onArea, placeholder, onlyHere = false, .
   )
 }
 
-/** A name with where it lies. */
+/** Renders an area's name with its parent areas. */
 const showOption = (option: { label?: ReactNode; data: object }) => (
   <span className="organisation-option">
     {option.label}

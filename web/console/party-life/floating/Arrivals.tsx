@@ -1,4 +1,7 @@
-/** 报到: one field for a hand scanner, a pasted code or the number of a pass, and the poster by which members report in themselves. */
+/**
+ * Reporting in (报到): one field for a scanned code, a pasted code or a pass number, and a poster with which members report in by
+ * themselves.
+ */
 import { PrinterOutlined } from '@ant-design/icons'
 import { Button, Input, type InputRef } from 'antd'
 import { type FormEvent, useState } from 'react'
@@ -41,7 +44,7 @@ export function Arrivals({ organisation }: { organisation: Organisation }) {
   return <SplitView list={list} record={record} onClose={close} />
 }
 
-/** What a scanner types while an input method is on comes out full width. */
+/** Normalises scanner input, which arrives as full-width characters when an input method is on. */
 const plain = (typed: string): string => typed.normalize('NFKC').trim()
 
 function TakeIn({ organisation, onTaken }: { organisation: Organisation; onTaken: (registrationId: string) => void }) {
@@ -64,7 +67,7 @@ function TakeIn({ organisation, onTaken }: { organisation: Organisation; onTaken
       onTaken(registration.id)
       field.current?.focus()
     }
-    // The next scan takes the place of what was refused.
+    // On error, select the text so that the next scan replaces it.
     run({ params: { organisationId: organisation.id, stepId }, body: { presented: plain(presented), on } }).then(finish, () =>
       field.current?.select(),
     )
@@ -114,7 +117,7 @@ function TakeIn({ organisation, onTaken }: { organisation: Organisation; onTaken
   )
 }
 
-/** For the wall of the service centre: whoever scans it with the phone reports in here. */
+/** Renders a poster for the service centre. A member scans its QR code to report in at this organisation. */
 function Poster({ organisation }: { organisation: Organisation }) {
   const t = useT()
   const link = new URL(`/floating/arrive/${organisation.id}`, platformOrigin()).href

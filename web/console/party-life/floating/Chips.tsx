@@ -1,4 +1,4 @@
-/** Filters with how many stand behind each; one may be pressed, and pressed again it is taken away. */
+/** Filter chips with counts. At most one is selected, and a second click clears it. */
 import { StatusBadge, type Tone } from '../../ui/list/StatusBadge.tsx'
 
 interface ChipsProps<Key extends string> {

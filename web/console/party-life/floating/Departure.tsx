@@ -1,4 +1,7 @@
-/** 登记外出: who goes where and why, from which day, and who keeps contact; what is advised stands beside it with its article, as it is typed. */
+/**
+ * Registers a member's departure (登记外出): destination, reason, dates and contact person. Advice and its article update as the user
+ * types.
+ */
 import { useState } from 'react'
 import { floatReasons, getRegistration, putRegistration } from '#contract/party-life/floating'
 import { departureAdvice } from '#rules'
@@ -43,12 +46,12 @@ const typedOf = (registration: Registration): Typed => {
 }
 
 interface DepartureProps {
-  /** Where it is registered from. */
+  /** The organisation that registers the departure. */
   organisationId: string
   registrationId: string
-  /** As it is on record; undefined for somebody who goes now. */
+  /** The stored registration, or undefined for a new one. */
   before?: Registration
-  /** @param saved was it registered, or given up? */
+  /** @param saved false if the user cancelled */
   onDone: (saved: boolean) => void
 }
 
@@ -128,7 +131,7 @@ export function Departure({ organisationId, registrationId, before, onDone }: De
   )
 }
 
-/** A letter, a transfer or the pass: advised while one is still typing. */
+/** Advises a letter of membership, a transfer or a pass, based on the current form values. */
 function Advised(departure: { outOn: string; expectedBackOn: string | null; fixed: boolean }) {
   const { post } = useSession()
   const t = useT()

@@ -1,4 +1,6 @@
-/** 门口核验: what was shown at the door and what people decided there. No machine turns anybody away. */
+/**
+ * Entry checks (门口核验): the passes shown at gatherings and the hosts' decisions. A person always decides; the system never denies entry.
+ */
 import { Button } from 'antd'
 import type { z } from 'zod'
 import { type DoorCheck as Shape, listDoorChecks } from '#contract/party-life/passes'

@@ -1,4 +1,7 @@
-/** 省外互认: what a host outside the province recorded comes back as a signed file; the same file twice counts once. */
+/**
+ * Recognition across provinces (省外互认): imports a signed file of records from a host in another province. Importing it twice adds
+ * nothing.
+ */
 import { useId, useRef, useState } from 'react'
 import { importExchange } from '#contract/party-life/passes'
 import type { ReturnsOf } from '#contract/operation'

@@ -1,4 +1,4 @@
-/** 流动党员: ours who are away and guests who are here, and all that is done for them. Each part is fetched when it is opened. */
+/** Floating members (流动党员): our members who are away, and guests from other branches. Each section is loaded lazily. */
 import { lazy, Suspense } from 'react'
 import { useRoute } from 'wouter'
 import { useT } from '../../../shared/i18n.ts'

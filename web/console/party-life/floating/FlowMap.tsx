@@ -1,10 +1,10 @@
-/** The flows as arcs on the tile map. The same stands in words in the table beside it. */
+/** Draws member flows as arcs on a tile map. The table next to it has the same data as text. */
 import { useId } from 'react'
 import { dynamicKey, useT } from '../../../shared/i18n.ts'
 import { type Amount, type Arc, isSome, pairOf, pictureWidth, type Tile } from './flowMap.ts'
 import { useDivisionName } from './words.ts'
 
-/** A tile holds five Chinese characters. */
+/** Truncates a name to the five Chinese characters that fit on a tile. */
 const shortened = (name: string) => name.replace(/^(\p{Script=Han}{4})\p{Script=Han}.+$/u, '$1…')
 
 interface FlowMapProps {
@@ -12,7 +12,7 @@ interface FlowMapProps {
   arcs: readonly Arc[]
   height: number
   label: string
-  /** The pair that is marked; the others step back. */
+  /** The highlighted origin and destination pair. The other arcs are dimmed. */
   marked: string | undefined
 }
 

@@ -1,4 +1,4 @@
-/** 流向: from which counties members leave and where they go, none below five; a picture, and the same as a table beside it. */
+/** Member flows (流向) by county of origin and destination, as a map and a table. Counts below five are hidden. */
 import { PrinterOutlined } from '@ant-design/icons'
 import { Button, Segmented } from 'antd'
 import { useMemo } from 'react'

@@ -1,4 +1,4 @@
-/** 返乡季: the weeks in which members come home, who they are, and what could be done then. */
+/** Homecoming season (返乡季): its dates, the members expected home, and suggested gatherings. */
 import { Link, useLocation } from 'wouter'
 import type { z } from 'zod'
 import { segmentKinds } from '#contract/party-life/meetings'
@@ -76,7 +76,7 @@ export function Homecoming({ organisation }: { organisation: Organisation }) {
 interface ProposalProps {
   organisation: Organisation
   proposal: Season['proposals'][number]
-  /** May it be planned from here? */
+  /** True if the user can plan the gathering from this page. */
   plans: boolean
 }
 

@@ -1,6 +1,6 @@
 /**
- * 发证密钥和信任名单: the keys that sign passes, opened and rotated by the organisation department, and at the province its roots and its partners.
- * One that got out, or whose agreement ends, is withdrawn from a moment on.
+ * Issuer keys and trust list (发证密钥和信任名单). The organisation department creates and rotates the keys that sign passes. The province
+ * also sees its root keys and its partners' keys. A key that has leaked, or whose agreement ends, is withdrawn as of a given time.
  */
 import { Button } from 'antd'
 import { useState } from 'react'
@@ -90,7 +90,7 @@ function KeyState({ issuerKey: { withdrawnAt, validUntil } }: { issuerKey: Trust
   return <StatusBadge tone="ok">{t('console.floating.keys.good')}</StatusBadge>
 }
 
-/** A new key signs from now on; what the one before signed stays good until it ends. */
+/** Creates a new signing key. Passes signed with the previous key stay valid until they expire. */
 function Rotate({ organisation: { id, shortName: name }, current }: { organisation: Organisation; current: TrustedKey | undefined }) {
   const t = useT()
   const tell = useUndo()
@@ -129,7 +129,7 @@ function Rotate({ organisation: { id, shortName: name }, current }: { organisati
   )
 }
 
-/** Whose it is, and for what when that is more than passes. */
+/** Shows the key's owner, and its purpose if it is not an issuer key. */
 function Whose({ issuerKey: { name, purpose } }: { issuerKey: TrustedKey }) {
   const t = useT()
   return purpose === 'ISSUER' ? (
@@ -143,7 +143,7 @@ function Whose({ issuerKey: { name, purpose } }: { issuerKey: TrustedKey }) {
 
 interface KeyPaneProps {
   issuerKey: TrustedKey
-  /** The organisation whose page it is. */
+  /** Id of the organisation whose page is open. */
   seenFrom: string
   withdraws: boolean
 }
@@ -180,7 +180,7 @@ function KeyPane({ issuerKey, seenFrom, withdraws }: KeyPaneProps) {
   )
 }
 
-/** Says exactly what is refused from then on, and what stays good. */
+/** Withdraws a key. The form first explains which signatures become invalid and which stay valid. */
 function Withdraw({ issuerKey, seenFrom, onDone }: Omit<KeyPaneProps, 'withdraws'> & { onDone: () => void }) {
   const t = useT()
   const tell = useUndo()

@@ -1,4 +1,7 @@
-/** 年度台账 of one floating member: where they took part, how each duty stands, what was reported; the same for member, home and host. */
+/**
+ * Annual ledger (年度台账) of one floating member: participation, duty status and reports. The member, the home and the host see the same
+ * data.
+ */
 import { LeftOutlined, PrinterOutlined } from '@ant-design/icons'
 import { Button } from 'antd'
 import { Link } from 'wouter'
@@ -170,7 +173,7 @@ function useCreditColumns(): Column<Credit>[] {
   ]
 }
 
-/** The host writes it once a year for the review at home; until the review it may be put right. */
+/** Edits the host's yearly opinion for the review at the home branch. The host can correct it until the review. */
 function OpinionForm({ organisationId, registrationId, ledger }: Omit<WholeProps, 'isHost'>) {
   const t = useT()
   const tell = useUndo()

@@ -1,4 +1,4 @@
-/** Papers of a registration: the paper copy of the pass, the letter for a short absence, the file for a host outside. */
+/** Downloads for a registration: the printed pass, the letter for a short absence, and the file for a host in another province. */
 import { useState } from 'react'
 import { getLetter, printPass } from '#contract/portal/papers'
 import { getExchangeFile } from '#contract/party-life/passes'
@@ -18,7 +18,7 @@ interface PapersProps {
 const papers = ['PASS', 'CERTIFICATE', 'INTRODUCTION'] as const
 type Paper = (typeof papers)[number]
 
-/** Is there such a paper now? What would say nothing is not offered. */
+/** Decides for each document whether it applies to the registration and is offered. */
 const isThere: Record<Paper, (registration: Registration) => boolean> = {
   PASS: ({ pass }) => pass?.state === 'ACTIVE',
   CERTIFICATE: ({ hasLetter, state }) => hasLetter && isAway(state),
@@ -27,7 +27,7 @@ const isThere: Record<Paper, (registration: Registration) => boolean> = {
 
 export function Papers({ organisationId, registration }: PapersProps) {
   const t = useT()
-  // Printed again from the same page it is the same copy.
+  // Printing again from the same page reuses the copy id.
   const [copyId] = useState(newId)
   const params = { organisationId, registrationId: registration.id }
   const { take, taking, problem } = useFile((paper: Paper) => {

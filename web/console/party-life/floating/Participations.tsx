@@ -1,4 +1,7 @@
-/** 参加记录: one row for member, home and host alike; what a member disputes is answered by the host, in sight of all three. */
+/**
+ * Participation records (参加记录), shared by the member, the home and the host. The host answers a member's dispute, and all three see the
+ * answer.
+ */
 import type { z } from 'zod'
 import { segmentKinds } from '#contract/party-life/meetings'
 import {
@@ -27,7 +30,7 @@ type Participation = z.output<typeof Shape>
 type Attendance = Participation['attendance']
 
 const attendanceTones: Record<Attendance, Tone> = { PRESENT: 'ok', LEAVE: 'calm', ABSENT: 'wait' }
-/** Years back that may be chosen. */
+/** Number of years in the filter, including this one. */
 const yearsShown = 6
 
 export function Participations({ organisation }: { organisation: Organisation }) {
@@ -75,7 +78,7 @@ export function Participations({ organisation }: { organisation: Organisation })
   )
 }
 
-/** Whether a row is disputed, and whether that is answered. */
+/** Shows whether a record is disputed, and the outcome. */
 function DisputeMark({ dispute }: Pick<Participation, 'dispute'>) {
   const t = useT()
   if (dispute === null) return '—'
@@ -88,7 +91,7 @@ function AttendanceMark({ attendance }: Pick<Participation, 'attendance'>) {
   return <StatusBadge tone={attendanceTones[attendance]}>{t(participationStates.words[attendance])}</StatusBadge>
 }
 
-/** With what it counts as, where its title does not say so already. */
+/** Shows the title, and the gathering kinds if the title does not already name them. */
 function What({ participation: { title, kinds } }: { participation: Participation }) {
   const t = useT()
   const names = kinds.map((kind) => t(segmentKinds.words[kind]))

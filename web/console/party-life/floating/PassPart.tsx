@@ -1,4 +1,4 @@
-/** 活动证: its state as all three sides see it. What the home committee does with it are steps. */
+/** Read-only status of the activity pass (活动证). The home committee changes it through the registration's steps. */
 import { passStates } from '#contract/party-life/floating'
 import { showDay } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'

@@ -1,4 +1,4 @@
-/** One registration as home and host both see it: where somebody is, what is due, what may be done now, the pass, and all that was done. */
+/** Detail pane of a registration, for both home and host: destination, deadlines, available steps, the pass and the history. */
 import { Button } from 'antd'
 import { useState } from 'react'
 import { Link } from 'wouter'
@@ -23,9 +23,9 @@ import { type Registration, stateTones, useAreaWord, useFloatWords } from './wor
 interface RegistrationPaneProps {
   organisation: Organisation
   registrationId: string
-  /** From which side it is looked at. */
+  /** Whether the viewer is the home (`OUT`) or the host (`IN`). */
   side: Side
-  /** The member is no longer seen from here. */
+  /** Called when the registration is no longer visible to this organisation. */
   onGone: () => void
 }
 
@@ -164,7 +164,7 @@ function Whole({ organisation, registration, side, onChange, onGone }: WholeProp
   )
 }
 
-/** What is due until when, each with its article. */
+/** Lists the deadlines, each with its article. */
 function Clocks({ registration: { clocks } }: { registration: Registration }) {
   const t = useT()
   const localize = useLocalize()

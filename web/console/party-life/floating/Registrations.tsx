@@ -1,4 +1,4 @@
-/** 名册: who is away and who is here, by state and by the clock that has run out, with one registration opened beside the list. */
+/** List (名册) of members who are away and of guests, with filters by state and missed deadline, and a detail pane. */
 import { FileExcelOutlined } from '@ant-design/icons'
 import { Button } from 'antd'
 import { listFloating } from '#contract/party-life/floating'

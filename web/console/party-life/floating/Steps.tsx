@@ -1,4 +1,7 @@
-/** What may be done now, one button each; the step chosen asks what the rules say, and says what follows from it before it is taken. */
+/**
+ * Buttons for the available steps of a registration. A step's form has the fields that the rules require and explains the effects in
+ * advance.
+ */
 import { Button } from 'antd'
 import { useState } from 'react'
 import { takeStep } from '#contract/party-life/floating'
@@ -19,7 +22,7 @@ import { issuerOf } from './sections.ts'
 import { destinationOf, type Going, useWhere } from './Where.tsx'
 import { type Registration, useFloatWords } from './words.ts'
 
-/** Is this the one thing that the member waits for? */
+/** Checks whether this is the step that the member is waiting for. */
 function isNext(action: FloatAction, { state, hasLetter, may }: Registration): boolean {
   if (action === 'ISSUE') return state === 'REGISTERED_OUT' && !may.includes('CERTIFY')
   return action === 'CERTIFY' ? !hasLetter : action === 'ASSIGN' && state === 'REPORTED_IN'
@@ -78,7 +81,7 @@ const hows = ['TALK', ...lookingFor.map(({ kind }) => kind)] as const
 
 interface StepFormProps extends StepsProps {
   action: FloatAction
-  /** As the button says it. */
+  /** The label of the step's button. */
   name: string
   onDone: () => void
 }
@@ -174,7 +177,7 @@ function StepForm({ organisation, registration, action, name: step, onTaken, onD
   )
 }
 
-/** Groups of the branch that was chosen. */
+/** Returns the party groups of the selected branch. */
 function useGroups(branchId: string | null) {
   const below = useOperation(
     listChildOrganisations,
@@ -184,7 +187,7 @@ function useGroups(branchId: string | null) {
   return (below.data?.items ?? []).filter(({ kind }) => kind === 'GROUP')
 }
 
-/** Every way of looking for somebody, and the last day it was tried. */
+/** Lists each method of finding a member, with the date it was last tried. */
 function Tried({ registration: { entries } }: { registration: Registration }) {
   const t = useT()
   const language = useLanguage()
@@ -208,7 +211,7 @@ function Tried({ registration: { entries } }: { registration: Registration }) {
   )
 }
 
-/** What follows from the step, in words, before it is taken. */
+/** Returns sentences that describe the effects of a step. */
 function useFollows(registration: Registration, action: FloatAction, { area, on }: Typed): (string | false)[] {
   const t = useT()
   const words = useFloatWords()

@@ -1,4 +1,4 @@
-/** 报到地点: where floating members are welcome here, as 找组织 shows it to everybody. */
+/** Edits the place where floating members report in (报到地点). The public host search (找组织) shows it. */
 import { useState } from 'react'
 import type { z } from 'zod'
 import { type HostPlace, listHosts, putHostPlace } from '#contract/party-life/hosts'
@@ -42,7 +42,7 @@ const typedOf = (place: Place | undefined) => ({
   version: place?.version ?? 0,
 })
 
-/** As people write them in a line. */
+/** Separators that users type between list items. */
 const listed = /[、,，;；\s]+/
 
 function Published({ organisation, place }: { organisation: Organisation; place: Place | undefined }) {
@@ -53,7 +53,7 @@ function Published({ organisation, place }: { organisation: Organisation; place:
   const draft = useDraft(`float.where.${organisation.id}`, typedOf(kept))
   const { address, hours } = draft.value
 
-  /** Somebody else has changed it since. */
+  /** Reloads the place after another user has changed it. */
   async function readAgain() {
     const { items } = await call(listHosts, { query: { areaCode: organisation.county } })
     const now = items.find(({ organisationId }) => organisationId === organisation.id)

@@ -1,10 +1,9 @@
-/** Where somebody goes: the questions of a destination, in a registration and in the steps that ask for one. */
+/** Destination fields, shared by the departure form and the step forms. */
 import { useT } from '../../../shared/i18n.ts'
 import type { Draft } from '../../ui/field/draft.ts'
 import type { Questions } from '../../../shared/questions.ts'
 import { AreaField, type Area } from './AreaField.tsx'
 
-/** A destination while it is typed. */
 export interface Going {
   area: Area | null
   place: string

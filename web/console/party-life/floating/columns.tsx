@@ -1,4 +1,4 @@
-/** Columns of the two lists; what matters stands first and stays when there is little room. */
+/** Columns of the outbound and inbound lists. Important columns come first and stay visible on narrow screens. */
 import { passStates } from '#contract/party-life/floating'
 import { useT } from '../../../shared/i18n.ts'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
@@ -52,7 +52,7 @@ export function useRegistrationColumns(side: Side, named: boolean): Column<Row>[
   return columns.filter((column) => column !== false)
 }
 
-/** Which clock ends first and when, in words as well as by colour. */
+/** Shows the nearest deadline, with text as well as colour. */
 function NearestClock({ clock }: { clock: Clock }) {
   const words = useFloatWords()
   const { text, tone } = words.when(clock)

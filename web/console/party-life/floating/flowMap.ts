@@ -1,6 +1,6 @@
 /**
- * Where flows run on the tile map: the prefectures (a municipality's districts) as bricks, the other provinces as a row of tiles beside them, and an
- * arc for each pair. A number that is kept back stays kept back: what is shown of a pair is the sum of what may be shown, never more.
+ * Layout of the flow map: a tile for each prefecture (or district of a municipality), a column of tiles for other provinces, and an arc for
+ * each pair. Sums include only visible counts, so they never reveal a suppressed count.
  */
 import type { z } from 'zod'
 import type { Flow as FlowShape } from '#contract/party-life/floating'
@@ -9,7 +9,7 @@ import { layOut, mapColumns, mapRows } from '../../../shared/directory/maps/plac
 
 export type Flow = z.output<typeof FlowShape>
 
-/** A line of the table: flows to one province outside are one line, in whichever of its cities they end. */
+/** A table row. Flows from one origin to different cities of another province are merged into one row. */
 export interface Line {
   key: string
   fromName: string
@@ -31,20 +31,23 @@ export function linesOf(flows: readonly Flow[], { province }: Region): Line[] {
   return [...lines.values()].toSorted((one, other) => other.amount.shown - one.amount.shown || (one.key < other.key ? -1 : 1))
 }
 
-/** Measures of the picture, in its own units. */
+/** Dimensions in SVG units. */
 const half = 46
 const rowHeight = 78
 const gap = 6
 const outsideWidth = 112
 const outsideHeight = 34
-/** From one to the next of them, at most. */
+/** Maximum vertical distance from one province tile to the next. */
 const mostStep = 84
 const outsideLeft = mapColumns * half + 90
 export const pictureWidth = outsideLeft + outsideWidth
-/** Provinces beside the map; the rest stand in one tile. */
+/** Maximum number of province tiles. If there are more provinces, the last tile combines the rest. */
 const mostOutside = 9
 
-/** Four digits of a prefecture here (six of a district), two of another province, `rest` for the provinces that have no tile of their own. */
+/**
+ * A tile id: four digits for a local prefecture, six for a district, two for another province, or `rest` for provinces without their own
+ * tile.
+ */
 export type Spot = string
 
 /** The digits that all codes inside a prefecture or district begin with. */
@@ -61,7 +64,7 @@ export interface Tile {
   within: Amount
 }
 
-/** What may be shown, and whether something is kept back beside it. */
+/** The sum of the visible counts, and whether any count was suppressed. */
 export interface Amount {
   shown: number
   hidden: boolean
@@ -83,7 +86,7 @@ const add = (amount: Amount, members: number | null): void => {
 }
 export const isSome = ({ shown, hidden }: Amount): boolean => shown > 0 || hidden
 
-/** Key of a pair of spots. */
+/** Returns the key for an origin and a destination. */
 export const pairOf = (from: Spot, to: Spot): string => `${from}>${to}`
 
 export function drawFlows(
@@ -134,12 +137,12 @@ export function drawFlows(
   const most = Math.max(1, ...[...pairs.values()].map(({ amount }) => amount.shown))
   const arcs = [...pairs.values()]
     .map(({ from, to, amount }) => ({ from, to, amount, path: pathOf(tiles.get(from), tiles.get(to)), width: widthOf(amount, most) }))
-    // Those too few to show lie beneath; of the others the widest, so that none is hidden.
+    // Draw suppressed flows first, then the others from widest to narrowest, so that no arc covers a narrower one.
     .toSorted((one, other) => Number(one.amount.shown > 0) - Number(other.amount.shown > 0) || other.width - one.width)
   return { tiles: [...tiles.values()], arcs, height, spotOn }
 }
 
-/** The other provinces in the order of what flows between them and here. */
+/** Lists the other provinces, largest flow first. */
 function outsideOf(flows: readonly Flow[], spotOf: (areaCode: string) => Spot): Spot[] {
   const sums = new Map<Spot, number>()
   for (const { fromCode, toCode, members } of flows) {
@@ -155,11 +158,11 @@ const widest = 11
 const widthOf = ({ shown }: Amount, most: number): number =>
   shown === 0 ? thinnest : thinnest + (widest - thinnest) * Math.sqrt(shown / most)
 
-/** How far an arc bends away from the straight line, and how far before its goal it ends. */
+/** The arc's curvature, and the gap that it leaves before its destination. */
 const bend = 0.18
 const short = 9
 
-/** Where arcs are fastened: at the right of a tile on the map, where nothing is written, and at the edge of one beside it. */
+/** Returns a tile's anchor point for arcs: the empty right side of a local tile, or the left edge of a province tile. */
 const fastened = ({ x, y, width, height }: Tile): [x: number, y: number] =>
   x >= outsideLeft ? [x, y + height / 2] : [x + width - 13, y + height / 2]
 

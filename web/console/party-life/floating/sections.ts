@@ -1,41 +1,41 @@
-/** The parts of the page 流动党员, each with its own address. */
+/** Sections of the floating members page (流动党员) and their URLs. */
 import type { Permission } from '#contract/roles'
 import { pathTo } from '../../ui/address.ts'
 
 export const sections = ['list', 'arrive', 'participations', 'door', 'flows', 'home', 'where', 'keys'] as const
 export type Section = (typeof sections)[number]
 
-/** What a part needs beyond reading; one of them is enough. */
+/** Permissions that a section needs in addition to read access. Any one of them is enough. */
 export const needs: Partial<Record<Section, readonly Permission[]>> = {
   arrive: ['write:floating'],
   where: ['write:floating'],
   keys: ['issue:pass', 'certify:issuer'],
 }
 
-/** The address of a part; the list of names is the page itself. */
+/** Returns a section's path. The list is at the page's root. */
 export const pathToSection = (organisationId: string, section: Section): string =>
   section === 'list' ? pathTo(organisationId, 'floating') : `${pathTo(organisationId, 'floating')}/${section}`
 
-/** The year of one floating member, looked at from a side. */
+/** Returns the path of a floating member's annual ledger, as home or host. */
 export const pathToLedger = (organisationId: string, side: Side, registrationId: string): string =>
   `${pathTo(organisationId, 'floating')}/ledger/${registrationId}?side=${side}`
 
-/** One registration beside the list it stands in. */
+/** Returns the path of the list with one registration open. */
 export const pathToRegistration = (organisationId: string, side: Side, registrationId: string): string =>
   `${pathTo(organisationId, 'floating')}?side=${side}&id=${registrationId}`
 
-/** 流出 `OUT`: ours who are away. 流入 `IN`: guests who are here. */
+/** `OUT` (流出): our members who are away. `IN` (流入): guests from other branches. */
 export const sides = ['OUT', 'IN'] as const
 export type Side = (typeof sides)[number]
 
-/** Those who only take guests in begin with them. */
+/** Returns the default side: `IN` for organisations that only host guests. */
 export const firstSide = ({ kind }: { kind: string }): Side => (kind === 'FLOATING_ORG' || kind === 'WORK_COMMITTEE' ? 'IN' : 'OUT')
 
 const issuing = ['GRASSROOTS_COMMITTEE', 'WORK_COMMITTEE']
 
-/** The committee that issues passes for those of this organisation: itself, or the nearest one above it. */
+/** Finds the committee that issues passes for an organisation's members: itself or its nearest issuing ancestor. */
 export const issuerOf = ({ id, kind, trail }: { id: string; kind: string; trail: readonly { id: string; kind: string }[] }): string =>
   issuing.includes(kind) ? id : (trail.findLast((above) => issuing.includes(above.kind))?.id ?? id)
 
-/** Has it a key of its own to sign with? */
+/** Checks whether this kind of organisation has its own signing key. */
 export const isIssuer = ({ kind }: { kind: string }): boolean => issuing.includes(kind)

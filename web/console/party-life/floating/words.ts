@@ -1,4 +1,4 @@
-/** How registrations, clocks and passes are said and marked. */
+/** Labels and badge colours for registrations, deadlines and passes. */
 import type { z } from 'zod'
 import type { Clock as ClockShape, passStates, Registration as WholeShape, RegistrationRow } from '#contract/party-life/floating'
 import { type FloatAction, type FloatState, floatStateWords, floatSteps, lookingFor } from '#rules'
@@ -29,12 +29,11 @@ export const stateTones: Record<FloatState, Tone> = {
 
 export const passTones: Record<PassState, Tone> = { ACTIVE: 'ok', SUSPENDED: 'wait', REVOKED: 'bad', EXPIRED: 'late', CLOSED: 'calm' }
 
-/** A sentence that stands alone begins with a capital letter where the language has them. */
 const alone = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
 
 const msPerDay = 86_400_000
 const daysBetween = (from: string, until: string): number => Math.round((Date.parse(until) - Date.parse(from)) / msPerDay)
-/** From so many days on a clock is said to end soon. */
+/** A deadline within this many days is shown as due soon. */
 const soonDays = 30
 
 /** The short name of the prefecture, or of a municipality's district, that an area lies in; '' when there is none. */
@@ -51,7 +50,7 @@ export function useDivisionName(): (areaCode: string) => string {
   }
 }
 
-/** An area with its name; where the platform says no more it is called by its prefecture, or by its province. */
+/** Returns a formatter for areas. If the server gave no name, it uses the name of the prefecture or province. */
 export function useAreaWord(): (areaCode: string, name: string) => string {
   const t = useT()
   const divisionName = useDivisionName()
@@ -70,13 +69,13 @@ export function useFloatWords() {
   return {
     state: (state: FloatState): string => alone(localize(floatStateWords[state])),
     step: (action: FloatAction): string => alone(localize(floatSteps[action])),
-    /** How somebody was reached or looked for. */
+    /** Formats the method used to contact or find a member. */
     how(kind: string): string {
       const way = lookingFor.find((each) => each.kind === kind)
       return way === undefined ? (kind === 'TALK' ? t('console.floating.how.TALK') : kind) : alone(localize(way))
     },
     clock: (ruleId: string): string => t(dynamicKey(`console.floating.clock.${ruleId}`)),
-    /** When a clock ends, in words: late by so many days, soon, or on which day. */
+    /** Formats a deadline as days overdue, days left, or a date. */
     when({ dueOn, late }: Clock): { text: string; tone: Tone } {
       const days = daysBetween(today, dueOn)
       const day = showDay(dueOn, language)

@@ -26,7 +26,7 @@ import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 
 const weekdays = [1, 2, 3, 4, 5, 6, 7] as const
 
-/** Twelve months side by side: what was held, what is planned, what is missing, and which days are holidays. */
+/** Shows a branch's twelve months: held, planned and missing gatherings, and holidays. */
 export function BranchYear({ organisationId }: { organisationId: string }) {
   const t = useT()
   const address = useAddress()

@@ -15,18 +15,18 @@ import { Files } from '../../ui/field/Files.tsx'
 interface KitFormProps {
   organisationId: string
   kitId: string
-  /** Undefined when it is new. */
+  /** Undefined for a new kit. */
   kit: Kit | undefined
-  /** Months that have one already. */
+  /** Months that already have a kit. */
   taken: readonly string[]
   onDone: () => void
 }
 
-/** The next month without one. */
+/** Finds the first month without a kit, starting at `month`. */
 const firstFree = (month: string, taken: readonly string[]): string =>
   taken.includes(month) ? firstFree(addMonths(`${month}-01`, 1).slice(0, 7), taken) : month
 
-/** A kit as its publisher writes it: the agenda one item a line. */
+/** Edits a theme-day kit. The agenda is typed as one item per line. */
 export function KitForm({ organisationId, kitId, kit, taken, onDone }: KitFormProps) {
   const t = useT()
   const thisMonth = useToday().slice(0, 7)

@@ -13,7 +13,7 @@ import type { Column } from '../../ui/list/Rows.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import { KitForm } from './KitForm.tsx'
 
-/** 主题党日包: what this organisation offers everything below it, by month. */
+/** Lists the monthly theme-day kits (主题党日包) that this organisation offers to its subtree. */
 export function Kits({ organisationId }: { organisationId: string }) {
   const t = useT()
   const may = usePermission()

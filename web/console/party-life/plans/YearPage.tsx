@@ -1,4 +1,4 @@
-/** 年度安排: a branch's year as a calm calendar, or the theme-day kits of a committee. */
+/** Annual plan (年度安排): the year's calendar for a branch, or the theme-day kits for a committee. */
 import { isBranch, type Organisation } from '../../directory/organisations/organisation/organisation.ts'
 import { BranchYear } from './BranchYear.tsx'
 import { Kits } from './Kits.tsx'

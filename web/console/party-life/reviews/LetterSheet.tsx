@@ -1,4 +1,4 @@
-/** 反馈意见书 on A4, to be handed to a member without a phone. Opening it is on record like every opening. */
+/** Printable A4 feedback letter (反馈意见书) for a member without a phone. Each view is audited. */
 import { Button } from 'antd'
 import { useCallback, useEffect, useState } from 'react'
 import type { ReturnsOf } from '#contract/operation'
@@ -76,7 +76,7 @@ export function LetterSheet({ organisationId, year, memberId, onBack }: LetterSh
   )
 }
 
-/** Opens the papers once when the sheet is shown, and again only when that is asked for. */
+/** Loads the letter once on mount, and again only when the user retries. */
 function useOpened(organisationId: string, year: string, memberId: string) {
   const t = useT()
   const purpose = t('console.reviews.purposeLetter')

@@ -1,4 +1,4 @@
-/** 政治生日 of the month, and at which gathering the oath was renewed. */
+/** This month's membership anniversaries (政治生日), and the gatherings at which members renewed the oath. */
 import { listGatherings } from '#contract/party-life/meetings'
 import { getPartyDays, putOath } from '#contract/party-life/anniversaries'
 import { isSettled } from '#rules'
@@ -50,7 +50,7 @@ export function PartyDays({ organisationId }: { organisationId: string }) {
   )
 }
 
-/** Gatherings of the month whose record is confirmed. */
+/** Records an oath renewal at one of this month's confirmed gatherings. */
 function Oath({ organisationId, month, noted }: { organisationId: string; month: string; noted: readonly string[] }) {
   const t = useT()
   const noting = useAction(putOath)

@@ -1,4 +1,4 @@
-/** Everybody reviewed, one a row: what is there, how peers and masses voted, the grade. Votes on paper are typed in the row. */
+/** Table of the reviewed members: progress, votes from peers and the public, and grade. Paper votes are entered here. */
 import { Button } from 'antd'
 import { useState } from 'react'
 import { grades, putTallies } from '#contract/party-life/reviews'
@@ -53,7 +53,7 @@ interface Entered {
   masses: Votes
 }
 
-/** Numbers by keyboard alone: Tab goes on, Enter saves. */
+/** Edits vote counts by keyboard: Tab moves to the next field and Enter saves. */
 function Tallies({ review, onClose }: { review: Review; onClose: () => void }) {
   const t = useT()
   const toast = useUndo()
@@ -63,7 +63,7 @@ function Tallies({ review, onClose }: { review: Review; onClose: () => void }) {
     Object.fromEntries(review.people.map((row) => [row.memberId, { paper: row.paper ?? noVotes(), masses: row.masses ?? noVotes() }])),
   )
   const { organisationId, year } = review
-  // One's own votes are entered by somebody else.
+  // Users cannot enter the votes about themselves.
   const own = useSession().me.member?.memberId
   const people = review.people.filter(({ memberId }) => memberId !== own)
   const isCounted = review.state === 'OPINION' && (review.ballots ?? 0) > 0
@@ -144,7 +144,7 @@ interface TallyProps {
   onCount: (count: number) => void
 }
 
-/** A number of up to four digits; nothing else can be typed. */
+/** Accepts only a number of up to four digits. */
 function Tally({ value, onCount, ...rest }: TallyProps) {
   return (
     <input

@@ -1,4 +1,6 @@
-/** One member: votes, the sealed papers opened with a purpose, grade and opinion, the letter, a correction after closing. */
+/**
+ * Detail pane of a reviewed member: votes, encrypted texts (opened with a stated purpose), grade, opinion, feedback letter and amendments.
+ */
 import { Button } from 'antd'
 import { useState } from 'react'
 import { amendedFields, amendReview, grades, openPapers, putOpinion } from '#contract/party-life/reviews'

@@ -1,4 +1,4 @@
-/** What comes before the meeting, and which meeting it was. */
+/** The review's preparation checklist, and the meeting that the review is linked to. */
 import { Link } from 'wouter'
 import { listGatherings } from '#contract/party-life/meetings'
 import { preparations, putPreparation, putReview } from '#contract/party-life/reviews'
@@ -67,7 +67,7 @@ export function Preparation({ review }: { review: Review }) {
   )
 }
 
-/** A meeting of this year whose record is confirmed. */
+/** Links the review to a confirmed meeting held in or after its year. */
 function Meeting({ review: { organisationId, year } }: { review: Review }) {
   const t = useT()
   const { run, problem } = useAction(putReview)

@@ -1,4 +1,4 @@
-/** 民主评议: the review of a branch for a year on one page, from the preparation to the letters, with what belongs to it beside. */
+/** A branch's annual democratic review (民主评议), from preparation to feedback letters, with related cases and talks. */
 import { Button } from 'antd'
 import { getReview, listReviews, putReview } from '#contract/party-life/reviews'
 import { useT } from '../../../shared/i18n.ts'

@@ -1,4 +1,4 @@
-/** Where the review stands, the third in a sentence, and the one button that takes it on. */
+/** The review's state, its check of the one-third limit on excellent grades, and the button for the next step. */
 import { Button, Input } from 'antd'
 import { useState } from 'react'
 import { closeRatings, closeReview, openRatings, reviewStates } from '#contract/party-life/reviews'
@@ -67,7 +67,7 @@ function Open({ review: { organisationId, year, version, people } }: { review: R
   )
 }
 
-/** How many ballots are in the box, and whether some are still on their way. */
+/** Shows the number of ballots received and still missing. */
 function Box({ review: { tokens, ballots } }: { review: Review }) {
   const t = useT()
   return (

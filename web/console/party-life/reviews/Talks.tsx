@@ -1,4 +1,7 @@
-/** 谈心谈话: what the rule still asks, by name; who talked with whom, on which day. There is no field for what was said. */
+/**
+ * One-to-one talks (谈心谈话): the talks that the rule still requires, and the participants and date of each talk. The content is never
+ * recorded.
+ */
 import { Button } from 'antd'
 import { useState } from 'react'
 import { listTalks, putTalk, removeTalk } from '#contract/party-life/talks'

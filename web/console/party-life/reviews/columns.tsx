@@ -1,4 +1,4 @@
-/** Columns of those reviewed. Votes are for those who run the review. */
+/** Columns for reviewed members. Only users who run the review see the votes. */
 import { grades } from '#contract/party-life/reviews'
 import { useT } from '../../../shared/i18n.ts'
 import type { Column } from '../../ui/list/Rows.tsx'

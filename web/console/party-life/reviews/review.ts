@@ -1,4 +1,4 @@
-/** What the parts of this page share. */
+/** Types and vote formatting for the review page. */
 import type { z } from 'zod'
 import { grades, type Review as ReviewShape, type Tally } from '#contract/party-life/reviews'
 
@@ -7,6 +7,6 @@ export type Reviewed = Review['people'][number]
 export type Votes = z.output<typeof Tally>
 export type Grade = (typeof grades)[number]
 
-/** 3 · 6 · 1 · 0, in the order of the grades. */
+/** Formats vote counts in grade order, such as 3 · 6 · 1 · 0. */
 export const inOrder = (votes: Votes | null): string => (votes === null ? '—' : grades.map((grade) => votes[grade]).join(' · '))
 export const noVotes = (): Votes => ({ EXCELLENT: 0, QUALIFIED: 0, BASICALLY_QUALIFIED: 0, UNQUALIFIED: 0 })

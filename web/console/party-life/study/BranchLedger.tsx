@@ -1,4 +1,7 @@
-/** 学习台账 of a branch: everybody in the order of the roster with what the year still asks for, in words. No order of merit. */
+/**
+ * A branch's study ledger (学习台账): each member's hours and remaining requirement for the year. Members are in roster order and never
+ * ranked.
+ */
 import { PrinterOutlined } from '@ant-design/icons'
 import { Button } from 'antd'
 import { listLedgers } from '#contract/party-life/study'

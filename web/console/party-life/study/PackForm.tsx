@@ -1,4 +1,4 @@
-/** Writing a pack: title, what it is for, and its parts, each an article or a file that is sent as soon as it is chosen. */
+/** Form for a study pack: title, summary and parts. A part is an article or a file. Files upload as soon as they are chosen. */
 import { Button } from 'antd'
 import { useState } from 'react'
 import type { z } from 'zod'
@@ -16,7 +16,7 @@ type Pack = z.output<typeof PackShape>
 
 interface PackFormProps {
   organisationId: string
-  /** The pack to change; none: a new one. */
+  /** The pack to edit, or undefined for a new pack. */
   pack?: Pack
   onDone: (packId: string) => void
 }

@@ -1,4 +1,4 @@
-/** One published pack: what is in it, changing it, and withdrawing it, which cannot be undone. */
+/** Shows, edits or withdraws a published study pack. Withdrawing cannot be undone. */
 import { Button } from 'antd'
 import { useState } from 'react'
 import type { z } from 'zod'
@@ -68,13 +68,13 @@ function Shown({ pack, onEdit }: { pack: Pack; onEdit: () => void }) {
   )
 }
 
-/** The article as the phone shows it. */
+/** Renders an article as the mobile app does. */
 function Text({ text }: { text: string }) {
   const lines = text.split('\n').filter((line) => line.trim() !== '')
   return (
     <div className="long stack">
       {lines.map((line, n) =>
-        // Paragraphs of one text never change their places.
+        // Paragraphs are never reordered, so the index is a stable key.
         // oxlint-disable-next-line react/no-array-index-key
         line.startsWith('## ') ? <h5 key={n}>{line.slice(3)}</h5> : <p key={n}>{line}</p>,
       )}

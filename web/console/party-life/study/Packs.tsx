@@ -1,4 +1,4 @@
-/** Packs this organisation has published, with whom they are offered to; the one opened stands beside the list. */
+/** Lists the study packs that this organisation has published, with the size of their audience. */
 import type { z } from 'zod'
 import { listPublished, type PackRow as PackRowShape, partKinds } from '#contract/party-life/study'
 import { dayOf, showDay, showMoment } from '../../../shared/dates.ts'

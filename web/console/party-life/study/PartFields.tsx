@@ -1,4 +1,4 @@
-/** One part of a pack being written. */
+/** Form fields for one part of a study pack. */
 import { Button, Input } from 'antd'
 import { useState } from 'react'
 import type { z } from 'zod'

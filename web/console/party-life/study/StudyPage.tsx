@@ -1,4 +1,4 @@
-/** 学习: for a committee its packs, for a branch's secretary the ledger of what the branch studied together. */
+/** Study (学习): a committee sees its packs, and a branch secretary sees the ledger of collective study. */
 import { useT } from '../../../shared/i18n.ts'
 import { Empty } from '../../../shared/states.tsx'
 import { usePermission } from '../../ui/permissions.ts'

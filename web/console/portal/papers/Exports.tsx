@@ -1,4 +1,7 @@
-/** 台账和档案: a year as Excel at once, or bound into one file by a job that shows how far it is. */
+/**
+ * Ledgers and archives (台账和档案) of a year. Excel ledgers download directly. A background job builds the yearbook and reports its
+ * progress.
+ */
 import { Button } from 'antd'
 import { useState } from 'react'
 import type { z } from 'zod'
@@ -24,12 +27,12 @@ import { usePermission } from '../../ui/permissions.ts'
 
 type Bound = z.output<typeof Yearbook>
 
-/** While one is being bound the page follows along. */
+/** Polling interval while a yearbook is being built. */
 const followMilliseconds = 1500
-/** Years back that may be chosen; older ones are reached by the interface. */
+/** Number of selectable years. Older years are available through the API. */
 const yearsShown = 6
 
-/** @param below of a committee: one table with a row for each organisation below */
+/** @param below for a committee: exports one table with a row for each subordinate organisation */
 export function Exports({ organisationId, below }: { organisationId: string; below: boolean }) {
   const t = useT()
   const may = usePermission()

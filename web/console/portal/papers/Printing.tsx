@@ -1,4 +1,4 @@
-/** 打印: the papers there are of this gathering, each an A4 PDF. */
+/** Print section (打印): links to the A4 PDFs that are available for a gathering. */
 import { getPaper, paperKinds } from '#contract/portal/papers'
 import { callForFile } from '../../../shared/client.ts'
 import { useT } from '../../../shared/i18n.ts'

@@ -1,4 +1,4 @@
-/** Delivers packages that were brought as files from a place without a network, and prints their receipts for the way back. */
+/** Uploads offline packages that were brought as files from a place without a network, and prints receipts to take back. */
 import { useRef, useState } from 'react'
 import { Button } from 'antd'
 import type { ReturnsOf } from '#contract/operation'
@@ -14,16 +14,19 @@ import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import './carry.css'
 
 interface Brought {
-  /** Order in which it was opened. */
+  /** Sequence number of the file on this page. */
   key: number
   file: string
   packageId: string | undefined
   delivered?: ReturnsOf<typeof putPackage>
-  /** Why it was not delivered. */
+  /** The error message if the upload failed. */
   refused?: string
 }
 
-/** What became of a package. @throws what is no answer of the platform */
+/**
+ * Uploads a package and returns the result or the error message.
+ * @throws any error that is not a `Problem`
+ */
 async function deliver(packageId: string, sealed: string): Promise<Pick<Brought, 'delivered' | 'refused'>> {
   try {
     return { delivered: await call(putPackage, { params: { packageId }, body: { sealed } }) }

@@ -1,4 +1,4 @@
-/** What was sent to a system, the newest first, and sending it again. */
+/** Webhook deliveries to a partner system, newest first, with buttons to replay them. */
 import { Button, Checkbox } from 'antd'
 import { type ReactNode, useState } from 'react'
 import type { ParamsOf, ReturnsOf } from '#contract/operation'

@@ -2,7 +2,7 @@ import { useT } from '../../../shared/i18n.ts'
 import { useSession } from '../../../shared/session.tsx'
 import './translations.ts'
 
-/** Links to the open data of the county in which one works; above counties there is none. */
+/** Links to the open data of the post's county. Renders nothing above county level. */
 export function OpenData({ month }: { month: string }) {
   const t = useT()
   const county = useSession().post?.county ?? '00'

@@ -1,4 +1,4 @@
-/** One system: its form, then its new keys, which are kept nowhere, then its deliveries. */
+/** One partner system: its settings, its new keys (shown only once) and its deliveries. */
 import { Button, Input } from 'antd'
 import { useState } from 'react'
 import type { ParamsOf, ReturnsOf } from '#contract/operation'

@@ -1,4 +1,4 @@
-/** 系统对接: the systems that act for this agency. */
+/** System integration (系统对接): the partner systems that act for this agency. */
 import { Button } from 'antd'
 import { useState } from 'react'
 import { deliveryStates, listPartners, partnerKinds } from '#contract/public-services/partners'

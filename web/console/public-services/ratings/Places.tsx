@@ -1,10 +1,10 @@
-/** What both views share: which place is counted, and the way up from it. */
+/** Navigation between places, shared by the ratings and savings views. */
 import { Link } from 'wouter'
 import type { Column } from '../../ui/list/Rows.tsx'
 
 export interface ViewProps {
   input: { params: { organisationId: string }; query: { month: string | undefined; at: string | undefined } }
-  /** The same view of another place. */
+  /** Returns the URL of the same view for another place. */
   hrefOf: (placeId: string) => string
 }
 
@@ -21,7 +21,7 @@ export function Trail({ trail, hrefOf }: Pick<ViewProps, 'hrefOf'> & { trail: re
   )
 }
 
-/** The name of a place below, which opens its numbers. */
+/** Builds the column that links to each subordinate place's figures. */
 export const placeColumn = (title: string, hrefOf: ViewProps['hrefOf']): Column<{ id: string; name: string }> => ({
   key: 'name',
   title,

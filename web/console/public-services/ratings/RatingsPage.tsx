@@ -1,4 +1,4 @@
-/** 评价和节省: one month of a place and of those below it, in the order of their codes. Place and month stand in the address. */
+/** Ratings and savings (评价和节省) for one month, for a place and its subordinates in code order. The place and month are in the URL. */
 import { Input } from 'antd'
 import { Link } from 'wouter'
 import { countRatings } from '#contract/public-services/ratings'
@@ -22,7 +22,7 @@ export function RatingsPage() {
   const view = address.get('view') === 'savings' ? 'savings' : 'ratings'
   const [chosen, at] = [address.get('month'), address.get('at')]
   const input = { params: { organisationId }, query: { month: chosen, at } }
-  // Ratings open on the last month that is published, savings on this one.
+  // Ratings default to the last published month, savings to the current month.
   const published = useOperation(countRatings, input, { enabled: view === 'ratings' }).data?.month
   const month = chosen ?? (view === 'ratings' ? (published ?? '') : today.slice(0, 7))
   const hrefOf = (place = at, of: string = view) =>

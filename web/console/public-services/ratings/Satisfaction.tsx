@@ -1,4 +1,4 @@
-/** Satisfaction never stands alone: beside it how many rated, of how many, and what was left out. */
+/** The satisfaction rate, always shown with the response rate and the number of excluded ratings. */
 import type { ReturnsOf } from '#contract/operation'
 import { countRatings, ratingLevels, ratingReasons } from '#contract/public-services/ratings'
 import { showDay } from '../../../shared/dates.ts'
@@ -11,7 +11,7 @@ import { placeColumn, Trail, type ViewProps } from './Places.tsx'
 
 type Figures = ReturnsOf<typeof countRatings>['all']
 
-/** Rounded down, so that 100% means all. */
+/** Formats a percentage, rounded down so that 100% really means all. */
 const share = (part: number, of: number) => `${Math.floor((part * 1000) / of) / 10}%`
 const satisfaction = ({ given }: Figures) => (given === null ? '—' : share(given.satisfied, given.rated))
 const response = ({ given, excluded, closed }: Figures) => (given === null ? '—' : share(given.rated + excluded, closed))

@@ -1,4 +1,4 @@
-/** The estimate with what it is made of: its parameters, the places below, and within a county each case with its arithmetic. */
+/** Estimated savings with their breakdown: cost parameters, subordinate places and, within a county, the calculation for each case. */
 import { numberInParts } from '#contract/core/cases'
 import { countSavings, listSavings } from '#contract/public-services/savings'
 import { useT } from '../../../shared/i18n.ts'

@@ -1,4 +1,7 @@
-/** 派单规则: who is given what, for how long, and what is not sent down. A change is tried on past reports, and only then published. */
+/**
+ * Routing rules for reports (派单规则): the responsible units, time limits and the negative list. A change needs a dry run on past reports
+ * before it can be published.
+ */
 import { Button, Checkbox, Input } from 'antd'
 import { useState } from 'react'
 import { getBook, putBook } from '#contract/public-services/dispatch'

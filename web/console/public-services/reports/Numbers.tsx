@@ -1,4 +1,4 @@
-/** Three rates with what they are made of. Each number opens what it counted; nothing is ordered by them. */
+/** Response, resolution and satisfaction rates of reports, with their counts. Each count links to its list. Nothing is ranked. */
 import { Input } from 'antd'
 import { Link } from 'wouter'
 import { countReports, reportCounts } from '#contract/public-services/dispatch'
@@ -20,7 +20,7 @@ const rates = [
   ['solved', 'judged'],
   ['satisfied', 'rated'],
 ] as const
-/** Of fewer, a share says nothing. */
+/** A percentage of fewer reports is not meaningful. */
 const fewest = 5
 const share = (part: number, of: number) => (of < fewest ? '—' : `${Math.round((part * 100) / of)}%`)
 
@@ -107,7 +107,7 @@ function useRepeatColumns(month: string): Column<Repeat>[] {
   ]
 }
 
-/** @param opens the reader may list what was counted */
+/** @param opens whether the user may list the counted reports */
 function useCells(month: string, opens: boolean) {
   const t = useT()
   const number = ({ counts, key }: Counts, count: Count, by = '') =>

@@ -1,4 +1,4 @@
-/** One report for whoever has it: the photo, what may be done, what is like it, and how it came here. */
+/** Detail pane of a report for its handler: photos, available steps, similar reports and the timeline. */
 import { Button, Checkbox, Input } from 'antd'
 import { useState } from 'react'
 import { Link } from 'wouter'

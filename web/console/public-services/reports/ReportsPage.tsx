@@ -1,4 +1,6 @@
-/** 随手拍 at a desk: the queue with the first due on top, its map, and beside it numbers and rules. */
+/**
+ * Residents' reports (随手拍) in the console: the queue (earliest deadline first) and its map, with tabs for statistics and routing rules.
+ */
 import { Button, Checkbox } from 'antd'
 import { type ReactNode, useState } from 'react'
 import { Link } from 'wouter'
@@ -30,7 +32,7 @@ const parts = { numbers: Numbers, book: BookPage }
 export function ReportsPage() {
   const t = useT()
   const { organisationId = '', county = '' } = useSession().post ?? {}
-  // Above the counties there is no queue.
+  // Posts above county level have no queue, so they start with the statistics.
   const asked = useAddress().get('view') ?? (county.endsWith('00') ? 'numbers' : 'waiting')
   const Part = Object.entries(parts).find(([name]) => name === asked)?.[1]
   const view = [...reportViews, ...reportCounts].find((each) => each === asked) ?? 'waiting'
@@ -84,7 +86,7 @@ function Queue({ organisationId, county, view, above }: QueueProps) {
     map: { type: 'yes', is: 'yes', label: t('reports.near.map') },
   })
   const { map, ...query } = filters.chosen
-  // Whoever searches does not know where it stands.
+  // Search all reports, because the user may not know the report's state.
   const shown = query.q !== undefined && view === 'waiting' ? 'all' : view
   const request = usePagedOperation(listReports, {
     params: { organisationId },
@@ -94,7 +96,7 @@ function Queue({ organisationId, county, view, above }: QueueProps) {
   const [ticked, setTicked] = useState<readonly string[]>([])
   const [refused, setRefused] = useState<readonly string[]>([])
   const chosen = rows.filter(({ id, proposed }) => proposed !== null && ticked.includes(id))
-  // Each goes to the unit that stood in its row, and succeeds or fails by itself.
+  // Assign each report to the unit proposed in its row. Each assignment succeeds or fails separately.
   const assigning = useAsyncAction(async () => {
     const failed: string[] = []
     for (const { id, number, category, ownership, proposed, entries } of chosen) {
@@ -151,7 +153,7 @@ function Queue({ organisationId, county, view, above }: QueueProps) {
   )
 }
 
-/** @param ticked absent where nothing is assigned from the list */
+/** @param ticked ids of the selected rows, or undefined if this view has no bulk assignment */
 function useColumns(ticked: readonly string[] | undefined, setTicked: (ids: string[]) => void): Column<Row>[] {
   const t = useT()
   const language = useLanguage()

@@ -1,4 +1,4 @@
-/** Who has booked for today and has not come yet. One press says that they have, and gives them their number. */
+/** Today's appointments whose visitors have not arrived. One click checks a visitor in and issues a ticket. */
 import { Link } from 'wouter'
 import { listCases, takeStep } from '#contract/core/cases'
 import { call } from '../../../shared/client.ts'
@@ -16,7 +16,7 @@ interface BookedProps {
 
 export function Booked({ organisationId, act, give }: BookedProps) {
   const t = useT()
-  // The first due stand first, so today's are on the first page.
+  // The list is sorted by deadline, so today's appointments are on the first page.
   const request = useOperation(listCases, { params: { organisationId }, query: { view: 'waiting', procedure: 'appointment', limit: 200 } })
   const rows = ['MORNING', 'AFTERNOON'].flatMap(
     (half) => request.data?.items.filter(({ state, due }) => state === half && due === dayOf(new Date())) ?? [],

@@ -1,4 +1,4 @@
-/** 排队叫号: numbers are given and called with one key each; today's appointments stand beside them. It goes on without a network. */
+/** Ticket queue (排队叫号): single keys issue and call tickets. Also shows today's appointments. It works offline. */
 import { useEffect, useEffectEvent, useState } from 'react'
 import { Link } from 'wouter'
 import { callActs, lanes, mostDesks } from '#contract/public-services/stations'
@@ -25,7 +25,7 @@ const callingKeys = [
   ['SKIP', 'S'],
 ] as const
 
-/** For those who do not read, through the loudspeaker of this computer, where it has a voice. */
+/** Speaks the called number for visitors who cannot read, if the browser supports speech synthesis. */
 function announce(called: { number: number; desk: number }): void {
   if (!('speechSynthesis' in window)) return
   const said = new SpeechSynthesisUtterance(translate('stations.calling', called))
@@ -160,7 +160,7 @@ export function QueuePage() {
   )
 }
 
-/** Fills in what the next shift finds waiting. */
+/** Returns a URL parameter that prefills the handover form with the tickets left for the next shift. */
 function leftToDo(waiting: readonly { number: number }[], missed: readonly number[]): string {
   const numbers = [...waiting.map(({ number }) => number), ...missed].join(translate('shared.confirmers.and'))
   return numbers === '' ? '' : `&say.left=${encodeURIComponent(translate('stations.queue.left', { numbers }))}`

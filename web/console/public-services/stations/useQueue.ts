@@ -1,6 +1,6 @@
 /**
- * The queue behind its page. The platform keeps it, or the station node. Where neither answers this computer goes on from what it saw last, and hands its
- * queue back when it can (docs/adr/0031).
+ * State of the ticket queue. The server or the station node owns it. If neither responds, this computer continues from its last copy and
+ * uploads the result later (docs/adr/0031).
  */
 import { useEffect, useEffectEvent, useRef, useState } from 'react'
 import type { BodyOf } from '#contract/operation'
@@ -13,13 +13,13 @@ import { currentLanguage } from '../../../shared/i18n.ts'
 import { syncNow } from '../../../shared/offline/syncState.ts'
 import { inTime } from '../../../shared/offline/transport.ts'
 
-/** Between two questions, and how long somebody at the window waits for an answer. */
+/** The polling interval and the request timeout. */
 const [againMilliseconds, patienceMilliseconds] = [5000, 5000]
 
 interface Seen {
   officeId: string
   queue: Kept
-  /** It was changed here, and nobody else knows. */
+  /** True if there are local changes that have not been uploaded. */
   isUnsent: boolean
 }
 
@@ -32,7 +32,7 @@ export function useQueue(officeId: string) {
   const [problem, setProblem] = useState<Problem | null>(null)
   const [isAlone, setAlone] = useState(false)
   const [busy, setBusy] = useState(false)
-  /** Counts what was done, so that an answer to an earlier question undoes nothing. */
+  /** Incremented on each change, so that the response to an earlier poll cannot overwrite the change. */
   const done = useRef(0)
 
   function seen() {
@@ -72,10 +72,13 @@ export function useQueue(officeId: string) {
       clearInterval(timer)
       window.removeEventListener('online', again)
     }
-    // oxlint-disable-next-line react/exhaustive-effect-dependencies -- at once for another office
+    // oxlint-disable-next-line react/exhaustive-effect-dependencies -- refresh immediately when the office changes
   }, [officeId])
 
-  /** A call whose answer was lost is done here too, with the same result, and handing back makes the two one. */
+  /**
+   * Runs an action remotely, or locally when offline. If only the response was lost, both sides get the same result and the later upload
+   * merges them.
+   */
   async function thereOrHere<T>(there: (signal: AbortSignal) => Promise<T>, here: (last: Queue) => T): Promise<T> {
     const last = seen()
     done.current += 1
@@ -94,7 +97,10 @@ export function useQueue(officeId: string) {
     isAlone,
     busy,
     problem,
-    /** One thing at a time. @param work throws only a Problem */
+    /**
+     * Runs one action at a time.
+     * @param work must throw only a `Problem`
+     */
     act(this: void, work: () => Promise<void>): void {
       if (busy) return
       setBusy(true)
@@ -108,7 +114,7 @@ export function useQueue(officeId: string) {
       return thereOrHere(
         async (signal) => {
           const given = await call(putTicket, { params: { ...params, ticketId }, body: { lane } }, signal)
-          // The number is told only once it is in the queue that this computer would go on from.
+          // Cache the updated queue before showing the number, so that the offline fallback includes this ticket.
           see(await call(getQueue, { params }, signal), false)
           return given
         },

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { useFirst } from './first.ts'
 
 interface AskProps {
-  /** What is asked about, for who hears the page. */
+  /** Accessible name for screen readers. */
   label: string
   act: string
   keep: string
@@ -13,7 +13,7 @@ interface AskProps {
   children: ReactNode
 }
 
-/** Asks once more before what nobody can take back, and says what follows. The way out has the focus, so that one Enter too many does nothing. */
+/** Confirms an irreversible action and explains its effects. The cancel button has the focus, so an extra Enter does no harm. */
 export function Ask({ label, act, keep, busy, onAct, onKeep, children }: AskProps) {
   const way = useFirst<HTMLButtonElement & HTMLAnchorElement>()
   return (

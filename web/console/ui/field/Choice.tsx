@@ -1,11 +1,11 @@
-/** One of a few, by the platform's own select: opens at once, takes the first letters typed, works with every reader. */
+/** A native select for a few options. It opens instantly, supports type-ahead and works with every screen reader. */
 import type { Ref, SelectHTMLAttributes } from 'react'
 import { type Named, nameIn } from '../../../shared/questions.ts'
 
 type ChoiceProps<Value extends string> = Named<Value> &
   Omit<SelectHTMLAttributes<HTMLSelectElement>, 'value' | 'onChange'> & {
     value: Value | ''
-    /** What stands for “none chosen”; without it one must be chosen. */
+    /** Label of the empty option. Without it, a value is required. */
     none?: string
     onChoose: (value: Value | undefined) => void
     ref?: Ref<HTMLSelectElement>

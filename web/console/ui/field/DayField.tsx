@@ -1,4 +1,4 @@
-/** A date: typed as people type it, stepped with the arrow keys, or picked from the month. */
+/** Date input. The user can type common formats, step with the arrow keys, or pick from a calendar. */
 import { CalendarOutlined } from '@ant-design/icons'
 import { Input, Popover } from 'antd'
 import { useState } from 'react'
@@ -37,7 +37,7 @@ export function DayField({ value, onDay, placeholder, ...rest }: DayFieldProps) 
         value={typed ?? value ?? ''}
         status={read === undefined ? 'error' : ''}
         placeholder={placeholder ?? t('console.day.placeholder')}
-        // What cannot be read is not sent without it: the form asks first (`reportValidity`).
+        // A pattern that never matches makes `reportValidity` fail, so that the form does not silently drop an invalid date.
         pattern={read === undefined ? 'a day' : undefined}
         title={t('console.day.like')}
         inputMode="numeric"

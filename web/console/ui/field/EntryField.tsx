@@ -1,4 +1,4 @@
-/** Something on record as an answer: an entry of a register, or a case that is shown; what is near first. */
+/** Selects an existing record as an answer: a register entry or a published case. Nearby records come first. */
 import { CaretDownOutlined } from '@ant-design/icons'
 import { Select } from 'antd'
 import { useState } from 'react'
@@ -10,7 +10,7 @@ import { useAddress } from '../address.ts'
 import { showOption } from './OrganisationField.tsx'
 
 interface EntryFieldProps {
-  /** The procedure and its question. */
+  /** The procedure code. `name` is the question key. */
   code: string
   name: string
   value: Chosen | undefined
@@ -52,7 +52,7 @@ export function EntryField({ code, name, value, onEntry, ...rest }: EntryFieldPr
       notFoundContent={found.error?.message ?? t('console.cases.notFound')}
       options={[...chosen, ...options]}
       optionRender={showOption}
-      // As it stood in the list when it was pressed: what is found for the next letters may have come meanwhile.
+      // Take the entry from the clicked option, because newer search results may have replaced the list.
       onChange={(_id, option) => onEntry((option as (typeof options)[number] | undefined)?.entry)}
     />
   )

@@ -1,4 +1,4 @@
-/** A question with its answer field and, underneath, the platform's sentence when the answer is not right. */
+/** A labelled input with an optional hint and error message. */
 import { cloneElement, type ReactElement, type ReactNode, useId } from 'react'
 import { Link } from 'wouter'
 import type { Problem } from '../../../shared/client.ts'
@@ -6,9 +6,9 @@ import { useT } from '../../../shared/i18n.ts'
 
 interface FieldProps {
   label: string
-  /** What is wrong, if something is. */
+  /** The validation error, if any. */
   wrong?: string | undefined
-  /** A word of help; stays in sight. */
+  /** Help text that is always visible. */
   hint?: ReactNode
   /** Takes the whole row. */
   wide?: boolean
@@ -40,7 +40,10 @@ export function Field({ label, wrong, hint, wide, group, children }: FieldProps)
   )
 }
 
-/** Why something was not done, once, above the button that did not do it; what belongs to a field stands there. */
+/**
+ * Shows a request's error messages without duplicates. Omits those whose path starts with an `except` prefix, because their fields show
+ * them.
+ */
 export function FormError({ problem, except = [] }: { problem: Problem | null | undefined; except?: readonly string[] }) {
   const t = useT()
   if (!problem) return null
@@ -48,7 +51,7 @@ export function FormError({ problem, except = [] }: { problem: Problem | null | 
   const said = new Set([problem.message, ...problem.fields.filter((field) => !isElsewhere(field)).map((field) => field.message)])
   for (const { message } of problem.fields.filter(isElsewhere)) said.delete(message)
   if (said.size === 0) return null
-  // What waits for another person has not been refused.
+  // Waiting for a second approver is not an error.
   const isWaiting = problem.code === 'AGREEMENT_NEEDED'
   return (
     <div className={isWaiting ? 'handed-in' : 'refusal'} role={isWaiting ? 'status' : 'alert'}>

@@ -8,11 +8,11 @@ import { FormError } from './Field.tsx'
 interface FilesProps {
   files: Attached[]
   onFiles: (files: Attached[]) => void
-  /** Said above, where no label does. */
+  /** Heading to show when the field has no label. */
   title?: string
 }
 
-/** Papers that belong to a record or an answer. */
+/** Uploads and removes the attachments of a record or an answer. */
 export function Files({ files, onFiles, title }: FilesProps) {
   const t = useT()
   const toast = useUndo()

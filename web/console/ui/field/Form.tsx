@@ -1,6 +1,6 @@
 /**
- * One form: what it asks is data, as in procedures. What is typed is kept until it is done, a refusal stands at its field, and Ctrl-S, Ctrl-Enter and the
- * button send alike.
+ * The standard form. Its fields are declared as data, as in procedures. Input is stored as a draft until saved, and errors appear next to
+ * their fields. Ctrl-S, Ctrl-Enter and the button all submit.
  */
 import { Button } from 'antd'
 import { type FormEvent, type ReactNode, useEffect, useRef, useState } from 'react'
@@ -19,36 +19,39 @@ import { useSaveKey } from './first.ts'
 type Below<Value> = { readonly [Name in keyof Value]?: string }
 
 interface FormProps<Value, Done> {
-  /** What the form is for, for who hears the page. */
+  /** Accessible name for screen readers. */
   label?: string
   draft: Draft<Value>
-  /** Questions, or groups of them with a title each. */
+  /** The fields, or titled groups of fields. */
   asks: Questions<Value> | readonly { title: string; asks: Questions<Value> }[]
-  /** Answers that can be sent as they are. */
+  /** False disables submitting. */
   ready?: boolean
   action: { busy: boolean; problem: Problem | null }
   onSend: (answers: Value) => Promise<Done>
-  /** Done, and nothing is left to type. */
+  /** Called after a successful submit, once the draft is cleared. */
   onDone?: (done: Done, answers: Value) => void
-  /** What the button says. */
+  /** Label of the submit button. */
   act: string
-  /** It cannot be taken back. */
+  /** Styles the button as an irreversible action. */
   danger?: boolean
-  /** What follows from it, a sentence each. */
+  /** Sentences that describe the effects of submitting. */
   follows?: readonly (string | false)[]
-  /** Asked once more before it is done, since nobody can take it back. */
+  /** Confirmation text for an irreversible action. If set, the user must confirm before the form submits. */
   sure?: string | false | undefined
-  /** Reads what is on record now: when somebody else has saved meanwhile, both stand side by side until the person has chosen. */
+  /** Loads the stored values after a STALE_VERSION error. The form then shows both versions, and the user chooses one. */
   readAgain?: () => Promise<Value>
-  /** Closes the form; absent where it always stands open. */
+  /** Closes the form. Omit it for a form that is always open. */
   onLeave?: () => void
-  /** Further buttons. @param send sends what is typed, with this put over it */
+  /**
+   * Renders extra buttons.
+   * @param send submits the current values with the given overrides
+   */
   renderMore?: (send: (over: Partial<Value>) => void) => ReactNode
-  /** Offered once it waits for another person. */
+  /** Shown while the request waits for a second approver. */
   afterAsking?: ReactNode
-  /** What else is asked or said, above the buttons. */
+  /** Extra fields or text above the buttons. */
   children?: ReactNode
-  /** Answers that `children` ask and whose faults they tell, and what each is called. */
+  /** Labels of the fields that `children` render. These fields show their own errors. */
   toldBelow?: Below<Value>
 }
 
@@ -84,10 +87,10 @@ export function Form<Value extends object, Done>(props: FormProps<Value, Done>) 
   const groups = Array.isArray(asks)
     ? (asks as readonly { title: string; asks: Questions<Value> }[])
     : [{ title: '', asks: asks as Questions<Value> }]
-  // Whoever opened it goes on typing.
+  // If the user opened this form, focus its first field.
   useEffect(() => {
     if (onLeave) own.current?.querySelector<HTMLElement>('input, textarea')?.focus()
-    // oxlint-disable-next-line react/exhaustive-deps -- once, when it appears
+    // oxlint-disable-next-line react/exhaustive-deps -- only on mount
   }, [])
   useEffect(() => {
     if (problem) own.current?.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus()
@@ -103,12 +106,12 @@ export function Form<Value extends object, Done>(props: FormProps<Value, Done>) 
     const answers = { ...draft.value, ...over }
     try {
       const done = await onSend(answers)
-      // A form that stays open is typed in while it is being sent.
+      // In a form that stays open, keep any edits made during the request.
       draft.clear(onLeave ? undefined : draft.value)
       onDone?.(done, answers)
     } catch (error) {
       const { code } = error as Problem
-      // It is written down and waits for another person: nothing is left to type.
+      // The request is saved and waits for a second approver, so the draft is no longer needed.
       if (code === 'AGREEMENT_NEEDED') draft.clear()
       if (code === 'STALE_VERSION' && readAgain !== undefined) setNewer(await readAgain())
     }
@@ -203,10 +206,10 @@ interface NewerProps<Value> {
   onChoose: (chosen: Value) => void
 }
 
-/** What somebody else has saved meanwhile, beside what was typed. */
+/** Compares the user's values with those that another user has saved. */
 function Newer<Value extends object>({ asks, below, mine, theirs, onChoose }: NewerProps<Value>) {
   const t = useT()
-  /** An answer as it is read; what has a field of its own goes by its name. */
+  /** Formats a value for display. An object from a custom field is shown by its name, title and text. */
   function inWords(answer: unknown, question?: Question<Value>): string {
     if (typeof answer === 'boolean') return t(answer ? 'console.yes' : 'console.no')
     if (Array.isArray(answer)) return answer.map((each) => inWords(each)).join('\n')

@@ -11,7 +11,7 @@ interface MomentFieldProps {
   'aria-describedby'?: string | undefined
 }
 
-/** A moment as a day and a clock time of Asia/Shanghai. */
+/** Edits a timestamp as a date and a time in Asia/Shanghai. */
 export function MomentField({ value, onMoment, ...rest }: MomentFieldProps) {
   const t = useT()
   const day = dayOf(new Date(value))

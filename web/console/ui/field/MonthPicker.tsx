@@ -4,7 +4,7 @@ import { useT } from '../../../shared/i18n.ts'
 import { monthAfter, weeksOf } from './days.ts'
 import { useToday } from './today.ts'
 
-/** One month to pick a day from. */
+/** Shows a month calendar for picking a date. */
 export function MonthPicker({ day, onDay }: { day: string; onDay: (day: string) => void }) {
   const t = useT()
   const [month, setMonth] = useState(day.slice(0, 7))

@@ -1,6 +1,9 @@
 import { InputNumber, type InputNumberProps } from 'antd'
 
-/** Wide digits and points are those of a Chinese keyboard. A comma before three digits parts thousands, any other stands for the point. */
+/**
+ * Normalises the full-width digits and points of Chinese keyboards. A comma before exactly three digits is a thousands separator. Any other
+ * comma is a decimal point.
+ */
 const plain = (typed = ''): string =>
   typed
     .normalize('NFKC')
@@ -8,7 +11,7 @@ const plain = (typed = ''): string =>
     .replaceAll(/[,\u3002]/g, '.')
     .replaceAll(/[^\w.-]/g, '')
 
-/** A field for a number. Ant Design's alone drops the signs that it does not know, so that one and a half becomes fifteen. */
+/** Renders a number input. It needs its own parser, because Ant Design drops unknown characters and would read 1,5 as 15. */
 export const NumberField = (props: InputNumberProps<number>) => (
   <InputNumber {...props} parser={plain as unknown as (typed?: string) => number} />
 )

@@ -1,4 +1,4 @@
-/** Another organisation, found by characters, pinyin or initials inside one's scope. */
+/** Selects an organisation in the user's scope by Chinese characters, pinyin or initials. */
 import { CaretDownOutlined } from '@ant-design/icons'
 import { Select } from 'antd'
 import { type ReactNode, useState } from 'react'
@@ -9,7 +9,7 @@ import { useOperation } from '../../../shared/query.ts'
 interface OrganisationFieldProps {
   value: string | null
   onOrganisation: (organisationId: string | null) => void
-  /** One that cannot be chosen. */
+  /** Id of an organisation to exclude. */
   except?: string
   id?: string
   'aria-invalid'?: boolean
@@ -38,7 +38,7 @@ export function OrganisationField({ value, onOrganisation, except, ...rest }: Or
   )
 }
 
-/** A name with where it stands. */
+/** Renders an option's name with its path in the tree. */
 export const showOption = (option: { label?: ReactNode; data: object }) => (
   <span className="organisation-option">
     {option.label}

@@ -1,4 +1,4 @@
-/** A member, found by name, pinyin or initials inside an organisation. */
+/** Selects a member of an organisation by name, pinyin or initials. */
 import { CaretDownOutlined } from '@ant-design/icons'
 import { type RefSelectProps, Select } from 'antd'
 import { useEffect, useRef, useState } from 'react'
@@ -14,7 +14,7 @@ export interface Person {
 interface PersonFieldProps {
   organisationId: string
   value: Person | null
-  /** Said where nobody is found, when somebody from elsewhere cannot be meant. */
+  /** Replaces the "not found" text, for fields that cannot accept a member of another organisation. */
   none?: string
   onPerson: (person: Person | null) => void
   id?: string
@@ -26,18 +26,18 @@ interface PersonFieldProps {
 export function PersonField({ organisationId, value, none, onPerson, ...rest }: PersonFieldProps) {
   const t = useT()
   const select = useRef<RefSelectProps>(null)
-  /** What is typed and stands for nobody yet; it stays in sight when the list closes, which would empty the field. */
+  /** Search text with no member selected yet. Ant Design would clear it when the list closes, so it is stored here. */
   const [q, setQ] = useState('')
   const closing = useRef(false)
   const found = useOperation(listMembers, { params: { organisationId }, query: { q, limit: 30 } }, { keep: true })
   const people = found.data?.items ?? []
-  // Among the people of many branches the name alone does not say who it is.
+  // Add the branch, because a name alone is ambiguous across branches.
   const options = people.map((person) => ({
     value: person.id,
     label: [person.name, ...(person.organisationId === organisationId ? [] : [person.organisationName])].join(' · '),
   }))
   const shown = value !== null && !people.some(({ id }) => id === value.id) ? [{ value: value.id, label: value.name }, ...options] : options
-  // A name that is nobody's is not sent without it: the form asks first (`reportValidity`).
+  // Make `reportValidity` fail, so that the form does not silently drop a name that was typed but not selected.
   useEffect(() => {
     const input = select.current?.nativeElement.querySelector('input')
     const field = input?.labels?.[0]?.textContent ?? rest['aria-label'] ?? ''

@@ -11,12 +11,12 @@ interface SearchFieldProps {
   maxLength?: number
 }
 
-/** Words to look for; asked when the typing rests, or at once with Enter. */
+/** Searches when the user pauses typing, or immediately on Enter. */
 export function SearchField({ label, value, onSearch, maxLength = 40 }: SearchFieldProps) {
   const [typed, setTyped] = useState(value)
   const [isTyping, setTyping] = useState(false)
   const [shown, setShown] = useState(value)
-  // A link to the page one is on may bring other words.
+  // A link to the current page can change the search text from outside.
   if (value !== shown) {
     setShown(value)
     if (!isTyping) setTyped(value)
@@ -25,7 +25,7 @@ export function SearchField({ label, value, onSearch, maxLength = 40 }: SearchFi
     if (typed === value) return undefined
     const timer = setTimeout(() => onSearch(typed), waitMilliseconds)
     return () => clearTimeout(timer)
-    // Only the typing counts: the address may change for another reason meanwhile.
+    // Depend only on the typed text, because the URL can change for other reasons.
     // oxlint-disable-next-line react/exhaustive-deps
   }, [typed])
   return (

@@ -2,21 +2,21 @@ import { type ReactNode, useState } from 'react'
 import { useT } from '../../../shared/i18n.ts'
 
 interface SheetChoiceProps {
-  /** Choosing is what is to be done next. */
+  /** Highlights the button as the user's next action. */
   isNext: boolean
   disabled: boolean
   onFile: (file: File) => void
   children?: ReactNode
 }
 
-/** Chooses a workbook, and says which. */
+/** Lets the user choose a spreadsheet, and shows its file name. */
 export function SheetChoice({ isNext, disabled, onFile, children }: SheetChoiceProps) {
   const t = useT()
   const [name, setName] = useState('')
   function choose(input: HTMLInputElement) {
     const file = input.files?.[0]
     if (file === undefined) return
-    // The same file may be chosen again once it is put right.
+    // Reset the input, so that the user can choose the same file again after fixing it.
     input.value = ''
     setName(file.name)
     onFile(file)

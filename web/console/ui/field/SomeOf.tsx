@@ -9,7 +9,7 @@ interface SomeOfProps<Value extends string> {
   onChange: (chosen: Value[]) => void
 }
 
-/** Any of a few: words that are filled while chosen. */
+/** Renders a multiple choice as chips. Selected chips are filled. */
 export function SomeOf<Value extends string>({ label, hint, wrong, chosen, options, onChange }: SomeOfProps<Value>) {
   const id = useId()
   return (

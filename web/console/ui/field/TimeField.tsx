@@ -14,7 +14,7 @@ interface TimeFieldProps {
 
 const stepMinutes = 15
 
-/** A clock time: typed (1930, 19:30), or stepped by quarters of an hour with the arrow keys. */
+/** Edits a time of day. The user types it (1930, 19:30) or steps by 15 minutes with the arrow keys. */
 export function TimeField({ value, onTime, ...rest }: TimeFieldProps) {
   const t = useT()
   const [typed, setTyped] = useState<string | null>(null)
@@ -32,7 +32,7 @@ export function TimeField({ value, onTime, ...rest }: TimeFieldProps) {
       value={typed ?? value}
       status={typed !== null && readTime(typed) === undefined ? 'error' : ''}
       placeholder="19:30"
-      // What cannot be read is not sent without it: the form asks first (`reportValidity`).
+      // A pattern that never matches makes `reportValidity` fail, so that the form does not silently drop an invalid time.
       pattern={typed !== null && readTime(typed) === undefined ? 'a time' : undefined}
       title={t('console.timeLike')}
       inputMode="numeric"

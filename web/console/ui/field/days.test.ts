@@ -7,9 +7,9 @@ test.for([
   ['2026-13-05', false],
   ['2026', false],
   ['soon', false],
-] as const)('a day in an address: %s', ([text, is]) => expect(isDay(text)).toBe(is))
+] as const)('accepts a date from a URL only if it is a valid YYYY-MM-DD: %s', ([text, is]) => expect(isDay(text)).toBe(is))
 
-describe('days as people type them', () => {
+describe('date and time input', () => {
   test.for([
     ['2026-12-5', '2026-12-05'],
     ['2026/12/05', '2026-12-05'],
@@ -22,7 +22,7 @@ describe('days as people type them', () => {
     ['13-1', undefined],
     ['', undefined],
     ['明天', undefined],
-  ] as const)('%s', ([typed, day]) => {
+  ] as const)('parses a typed date, or returns undefined if it is invalid: %s', ([typed, day]) => {
     expect(readDay(typed, '2026-11-25')).toBe(day)
   })
 
@@ -35,18 +35,18 @@ describe('days as people type them', () => {
     ['24:00', undefined],
     ['19:75', undefined],
     ['', undefined],
-  ] as const)('time %s', ([typed, time]) => {
+  ] as const)('parses a typed time, or returns undefined if it is invalid: %s', ([typed, time]) => {
     expect(readTime(typed)).toBe(time)
   })
 
-  test('steps stay inside the day, months and years turn', () => {
+  test('time steps stop at the ends of the day, and date steps cross the year boundary', () => {
     expect(timeAfter('23:50', 15)).toBe('23:59')
     expect(timeAfter('00:05', -15)).toBe('00:00')
     expect(dayAfter('2026-12-31', 1)).toBe('2027-01-01')
     expect(monthAfter('2026-01', -1)).toBe('2025-12')
   })
 
-  test('a month is shown in whole weeks from Monday', () => {
+  test('a month is padded to full weeks that start on Monday', () => {
     const weeks = weeksOf('2026-11')
     expect(weeks[0]?.[0]).toBe('2026-10-26')
     expect(weeks.at(-1)?.at(-1)).toBe('2026-12-06')

@@ -1,12 +1,18 @@
-/** Days and clock times as people type them. Legal dates, so plain arithmetic in UTC; no zone is involved. */
+/** Parsing and arithmetic for typed dates and times. These are calendar dates without a time zone, so the arithmetic uses UTC. */
 import { isDay } from '#rules'
 
 const two = (text: string) => text.padStart(2, '0')
 
-/** The day after so many days. @param day `YYYY-MM-DD` */
+/**
+ * Adds days to a date.
+ * @param day `YYYY-MM-DD`
+ */
 export const dayAfter = (day: string, days: number): string => new Date(Date.parse(day) + days * 86_400_000).toISOString().slice(0, 10)
 
-/** `2026-12-5`, `2026/12/05`, `20261205`, `12-5`, `1205`, `12月5日` → `2026-12-05`; undefined when it is no day. @param today gives the year */
+/**
+ * Parses `2026-12-5`, `2026/12/05`, `20261205`, `12-5`, `1205` or `12月5日` to `2026-12-05`. Returns undefined for an invalid date.
+ * @param today supplies the default year
+ */
 export function readDay(typed: string, today: string): string | undefined {
   const parts = typed.trim().split(/\D+/).filter(Boolean)
   const digits = parts.join('')
@@ -24,7 +30,7 @@ export function readDay(typed: string, today: string): string | undefined {
   return year?.length === 4 && isDay(found) ? found : undefined
 }
 
-/** `19:30`, `1930`, `19点30`, `930`, `9` → `19:30`, `09:00`; undefined when it is no time. */
+/** Parses `19:30`, `1930`, `19点30`, `930` or `9` to `HH:MM`. Returns undefined for an invalid time. */
 export function readTime(typed: string): string | undefined {
   const parts = typed.trim().split(/\D+/).filter(Boolean)
   const digits = parts.join('')
@@ -34,14 +40,17 @@ export function readTime(typed: string): string | undefined {
   return `${two(hour)}:${two(minute)}`
 }
 
-/** A clock time so many minutes later, within the day. */
+/** Adds minutes to a time, limited to 00:00–23:59. */
 export function timeAfter(time: string, minutes: number): string {
   const [hour = 0, minute = 0] = time.split(':').map(Number)
   const total = Math.min(Math.max(hour * 60 + minute + minutes, 0), 1439)
   return `${two(String(Math.floor(total / 60)))}:${two(String(total % 60))}`
 }
 
-/** Weeks of a month, Monday first, with the days of the neighbouring months that fill them. @param month `YYYY-MM` */
+/**
+ * Returns the weeks of a month, Monday first, padded with days of the neighbouring months.
+ * @param month `YYYY-MM`
+ */
 export function weeksOf(month: string): string[][] {
   const first = `${month}-01`
   const weekday = (new Date(first).getUTCDay() + 6) % 7
@@ -52,7 +61,10 @@ export function weeksOf(month: string): string[][] {
   return weeks
 }
 
-/** The month so many months later. @param month `YYYY-MM` */
+/**
+ * Adds months to a month.
+ * @param month `YYYY-MM`
+ */
 export function monthAfter(month: string, months: number): string {
   const [year = 0, number = 1] = month.split('-').map(Number)
   return new Date(Date.UTC(year, number - 1 + months, 1)).toISOString().slice(0, 7)

@@ -1,4 +1,4 @@
-/** What is being typed is never lost: it stays in this tab, also over a reload, until the platform has said that it is saved. */
+/** Form drafts in sessionStorage. A draft survives a reload of the tab and stays until the server confirms the save. */
 import { useRef, useState } from 'react'
 import { newId } from '../../../shared/device.ts'
 
@@ -18,13 +18,13 @@ function write(name: string, value: unknown): void {
     if (value === null) sessionStorage.removeItem(prefix + name)
     else sessionStorage.setItem(prefix + name, JSON.stringify(value))
   } catch {
-    // A browser that keeps nothing still holds the text while the page is open.
+    // Without storage, the draft still lives in memory while the page is open.
   }
 }
 
 /**
- * The id for a new thing of this sort: the same until it is saved or thrown away, so that its draft is found again however the form was closed.
- * @param sort what it is and where, such as `member.<branch>`
+ * Returns the id for a new record. It stays the same until the draft is saved or discarded, so that reopening the form restores the draft.
+ * @param sort the record's kind and location, such as `member.<branch>`
  */
 export function newIdFor(sort: string): string {
   const kept = read(`new.${sort}`)
@@ -34,7 +34,7 @@ export function newIdFor(sort: string): string {
   return id
 }
 
-/** Saved or thrown away: the next new thing of its sort is another one. */
+/** Releases the id of a saved or discarded draft, so that the next new record gets another id. */
 function forgetNew(name: string): void {
   for (const key of Object.keys(sessionStorage)) {
     const sort = key.startsWith(`${prefix}new.`) ? key.slice(prefix.length) : undefined
@@ -45,33 +45,37 @@ function forgetNew(name: string): void {
 
 const forgetting = new Set<() => void>()
 
-/** Calls `listener` when drafts are forgotten, for those who hold some in memory. */
+/** Calls `listener` when all drafts are cleared, for code that holds drafts in memory. */
 export const onForget = (listener: () => void): unknown => forgetting.add(listener)
 
-/** Forgets every draft of this tab: who signs out leaves nothing behind. */
+/** Clears all drafts of this tab, so that none remain after sign-out. */
 export function forgetDrafts(): void {
   for (const listener of forgetting) listener()
   try {
     for (const name of Object.keys(sessionStorage)) if (name.startsWith(prefix)) sessionStorage.removeItem(name)
   } catch {
-    // Nothing was kept.
+    // Storage is unavailable, so there is nothing to clear.
   }
 }
 
 export interface Draft<Value> {
   value: Value
-  /** Was something typed that is not saved yet? */
+  /** True if there are unsaved changes. */
   changed: boolean
   set: (next: Value) => void
-  /** @param part a function where it follows from what is typed by then, as after a file was sent */
+  /** @param part pass a function if the change depends on the latest values, for example after an upload */
   change: (part: Partial<Value> | ((now: Value) => Partial<Value>)) => void
-  /** Takes the draft away: it is saved, or it was thrown away. @param sent what was saved; whatever was typed since then stays */
+  /**
+   * Removes the draft after saving or discarding.
+   * @param sent the saved value; the draft stays if it has changed since then
+   */
   clear: (sent?: Value) => void
 }
 
 /**
- * A draft over what is saved. @param name what it is about, with its id
- * @param secret fields that stay in memory only and are typed again after a reload
+ * Tracks unsaved edits of `saved`.
+ * @param name the draft's key, including the record id
+ * @param secret fields that stay in memory only and must be typed again after a reload
  */
 export function useDraft<Value extends object>(name: string, saved: Value, secret: readonly (keyof Value)[] = []): Draft<Value> {
   const [draft, setDraft] = useState<Value | null>(() => {
@@ -80,7 +84,7 @@ export function useDraft<Value extends object>(name: string, saved: Value, secre
   })
   const latest = useRef(draft)
 
-  /** Kept at once, not after the next drawing: a page that closes with the saving must not keep what is saved. */
+  /** Writes synchronously and not in an effect. Otherwise a page that closes on save would leave its draft behind. */
   function hold(next: Value | null): void {
     latest.current = next
     const open = Object.entries(next ?? {}).filter(([field]) => !secret.includes(field as keyof Value))

@@ -2,8 +2,8 @@ import { type RefObject, useEffect, useLayoutEffect, useRef } from 'react'
 import { flushSync } from 'react-dom'
 
 /**
- * For the `ref` of a field that takes the focus once, when it appears, because the person has just asked for it to appear.
- * @param when changes when it appears, for a field that comes and goes
+ * Returns a ref that focuses its element on mount. Use it for a field that the user has just opened.
+ * @param when focuses again when this value changes, for a conditionally rendered field
  */
 export function useFirst<Element extends { focus(): void }>(when: unknown = true): RefObject<Element | null> {
   const field = useRef<Element>(null)
@@ -12,7 +12,7 @@ export function useFirst<Element extends { focus(): void }>(when: unknown = true
   return field
 }
 
-/** Ctrl-S and Ctrl-Enter inside an element save. */
+/** Calls `save` on Ctrl-S or Ctrl-Enter inside an element. */
 export function useSaveKey(element: RefObject<HTMLElement | null>, save: () => void): void {
   const latest = useRef(save)
   useEffect(() => {
@@ -23,9 +23,9 @@ export function useSaveKey(element: RefObject<HTMLElement | null>, save: () => v
     const onKey = (event: KeyboardEvent) => {
       if (!(event.ctrlKey || event.metaKey) || (event.key !== 's' && event.key !== 'Enter')) return
       event.preventDefault()
-      // The field does not hear of it: a list would choose its first name.
+      // Hide the key from the field, because a select would choose its first option.
       event.stopPropagation()
-      // A day or a time is read when its field is left.
+      // Date and time fields commit their text on blur.
       const { activeElement: field } = document
       if (field instanceof HTMLElement) {
         flushSync(() => field.blur())

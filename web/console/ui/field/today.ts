@@ -8,5 +8,5 @@ function subscribe(look: () => void): () => void {
   return () => clearInterval(timer)
 }
 
-/** Today in Asia/Shanghai, `YYYY-MM-DD`; a page left open over midnight turns to the new day. */
+/** Returns today's date in Asia/Shanghai as `YYYY-MM-DD`, and re-renders after midnight. */
 export const useToday = (): string => useSyncExternalStore(subscribe, () => dayOf(new Date()))

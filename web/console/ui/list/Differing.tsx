@@ -3,13 +3,13 @@ import { useT } from '../../../shared/i18n.ts'
 import { useFirst } from '../field/first.ts'
 
 interface DifferingProps {
-  /** What differs, field by field; `key` and what it is called, and both values as they are read. */
+  /** The fields that differ, each with its label and both values as display text. */
   fields: readonly { key: string; name: string; mine: string; theirs: string }[]
   onKeepMine: () => void
   onTake: () => void
 }
 
-/** Somebody saved meanwhile: what differs, side by side. Nothing is overwritten before the person has chosen. */
+/** Shows an edit conflict side by side. Nothing is overwritten until the user chooses a version. */
 export function Differing({ fields, onKeepMine, onTake }: DifferingProps) {
   const t = useT()
   const seen = useFirst<HTMLElement>()

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { linked } from '../../../shared/linked.tsx'
 
-/** Names and what stands for them; what is not known is a dash. */
+/** Renders label and value pairs. An empty value appears as a dash. */
 export function Facts({ facts }: { facts: readonly (readonly [name: string, value: ReactNode] | false)[] }) {
   return (
     <dl className="facts">

@@ -1,4 +1,4 @@
-/** A list page: filters, what can be done, the rows, and what stands open beside them. All but the rows is kept in the address. */
+/** The standard list page: filters, actions, rows and a detail pane. The filters and the open pane are stored in the URL. */
 import { PlusOutlined } from '@ant-design/icons'
 import { Button } from 'antd'
 import type { ReactNode } from 'react'
@@ -17,23 +17,23 @@ interface Pane {
   wide?: boolean
 }
 
-/** Opens something beside the list in place of what stands there; without a name, nothing is open. */
+/** Opens a pane and closes the current one. Without a name, it only closes. */
 type Open<Name extends string> = (name?: Name, id?: string) => void
 
 interface ToolsProps {
   asked: AskedRows<unknown>
   filters?: Filters
-  /** A sentence on what is listed. */
+  /** A short description of the list. */
   note?: ReactNode
-  /** Sums of the whole list. */
+  /** Totals for the whole list. */
   totals?: ReactNode
-  /** What can be done here beside. */
+  /** Secondary actions. */
   acts?: ReactNode
-  /** The one thing that is most often done here; absent where one may not. */
+  /** The primary button. Omit it if the user lacks the permission. */
   main?: { words: string; onAct: () => void; disabled?: boolean } | false
 }
 
-/** What stands above a list: filters at the start, acts at the end. */
+/** Renders the toolbar above a list: filters first, then actions. */
 export function Tools({ asked, filters, note, totals, acts, main }: ToolsProps) {
   return (
     <div className="toolbar">
@@ -60,13 +60,13 @@ export function Tools({ asked, filters, note, totals, acts, main }: ToolsProps) 
 interface ListPageProps<Row, Name extends string>
   extends Omit<ListingProps<Row>, 'openId' | 'onOpen'>, Omit<ToolsProps, 'asked' | 'acts' | 'main'> {
   renderActs?: (open: Open<Name>) => ReactNode
-  /** What is new here: what the button says, and the id that `beside.new` is opened with. */
+  /** The add button: its label, and the id to pass to `beside.new`. */
   adds?: { words: string; newId?: () => string; disabled?: boolean } | false
-  /** Stands above everything. */
+  /** Rendered above the toolbar. */
   above?: ReactNode
-  /** Stands between the filters and the rows. */
+  /** Rendered between the toolbar and the rows. */
   children?: ReactNode
-  /** What can stand open, by its name in the address; rows open the first. Nothing is shown for what is not there. */
+  /** Detail panes by URL parameter name. Clicking a row opens the first one. Return false or undefined to show no pane. */
   beside: Record<Name, (id: string, open: Open<Name>) => Pane | false | undefined>
 }
 
@@ -100,7 +100,7 @@ export function ListPage<Row, Name extends string>(props: ListPageProps<Row, Nam
   )
 }
 
-/** Stands above the rows on paper only: which they are, and who printed them when. */
+/** Renders a print-only header: the filters, the user's name and the time of the data. */
 function Printed({ filters, asOf, count }: { filters: Filters; asOf: number; count: number }) {
   const t = useT()
   const { name } = useSession().me

@@ -2,7 +2,7 @@ import { Empty } from '../../../shared/states.tsx'
 import { QueryBoundary } from '../QueryBoundary.tsx'
 import { Rows, type RowsProps } from './Rows.tsx'
 
-/** Rows from `usePermittedPages`, or from `useOperation` where there is only one page. */
+/** The result of `usePagedOperation`, or of `useOperation` for a list with only one page. */
 export interface AskedRows<Row> extends Omit<Parameters<typeof QueryBoundary>[0]['asked'], 'data'> {
   data: { items: readonly Row[] } | undefined
   isError: boolean
@@ -13,11 +13,11 @@ export interface AskedRows<Row> extends Omit<Parameters<typeof QueryBoundary>[0]
 
 export interface ListingProps<Row> extends Omit<RowsProps<Row>, 'rows' | 'more'> {
   asked: AskedRows<Row>
-  /** What stands there when there are no rows. */
+  /** Text shown when there are no rows. */
   empty: string
 }
 
-/** A list read page by page, in all its states: waiting, refused, empty, rows and more of them. */
+/** Renders a paged query as a table, with loading, error and empty states and a button to load more. */
 export function Listing<Row>({ asked, empty, ...list }: ListingProps<Row>) {
   const { hasNextPage, isFetchingNextPage: busy = false, fetchNextPage: fetch } = asked
   return (

@@ -4,10 +4,10 @@ import { useState } from 'react'
 import { useT } from '../../../shared/i18n.ts'
 import type { AskedRows } from './Listing.tsx'
 
-/** What is read goes on record and costs the platform something, so a paper has an end; it then says that there is more. */
+/** Limit on the extra pages loaded for printing, because each read is audited and loads the server. A truncated printout says so. */
 const mostPages = 20
 
-/** Prints a whole list: what has not been read yet is read first. */
+/** Loads the remaining pages of a list and then prints it. */
 export function Print({ asked }: { asked: AskedRows<unknown> }) {
   const t = useT()
   const [reading, setReading] = useState(false)
@@ -17,7 +17,7 @@ export function Print({ asked }: { asked: AskedRows<unknown> }) {
     let read: Omit<AskedRows<unknown>, 'data'> = asked
     for (let n = 0; n < mostPages && read.hasNextPage && asked.fetchNextPage && !read.isError; n += 1) read = await asked.fetchNextPage()
     setReading(false)
-    // Once the last rows are drawn.
+    // Wait until the last rows are rendered.
     requestAnimationFrame(() => requestAnimationFrame(() => print()))
   }
 

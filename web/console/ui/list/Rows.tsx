@@ -1,4 +1,4 @@
-/** A dense list like a good spreadsheet: sticky head, arrows move, Enter opens, the open row is marked. Prints as a plain table. */
+/** A dense table with a sticky header. Arrow keys move, Enter opens a row, and the open row is highlighted. It prints as a plain table. */
 import { type KeyboardEvent, type ReactNode, useRef, useState } from 'react'
 import { useT } from '../../../shared/i18n.ts'
 
@@ -6,9 +6,9 @@ export interface Column<Row> {
   key: string
   title: string
   cell: (row: Row) => ReactNode
-  /** Numbers stand to the right. */
+  /** Aligns the column to the right. */
   number?: boolean
-  /** Left out when there is little room. */
+  /** Hides the column when space is limited. */
   spare?: boolean
 }
 
@@ -17,11 +17,11 @@ export interface RowsProps<Row> {
   columns: readonly Column<Row>[]
   rows: readonly Row[]
   idOf: (row: Row) => string
-  /** The row whose record stands open beside the list. */
+  /** Id of the row that is open in the detail pane. */
   openId?: string | undefined
-  /** Absent when a row has nothing to open. */
+  /** Omit it if rows cannot be opened. */
   onOpen?: (row: Row) => void
-  /** The next page, when there is one. */
+  /** Loads the next page. Undefined on the last page. */
   more?: { busy: boolean; fetch(): unknown } | undefined
 }
 
@@ -38,7 +38,7 @@ export function Rows<Row>({ label, columns, rows, idOf, openId, onOpen, more }: 
     setActiveId(id)
     body.current?.querySelector<HTMLElement>(`[data-id="${CSS.escape(id)}"]`)?.focus()
     const row = rows[ids.indexOf(id)]
-    // The record beside the list follows, as in a mail reader.
+    // An open detail pane follows the focused row, as in a mail client.
     if (openId !== undefined && row !== undefined) onOpen?.(row)
     if (at >= ids.length && more && !more.busy) more.fetch()
   }

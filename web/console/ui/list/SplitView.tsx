@@ -1,11 +1,11 @@
-/** A list with the record opened beside it, never over it. Closing the record, also with Esc, goes back to its row. */
+/** A list with a detail pane next to it, never over it. Closing the pane (also with Esc) returns the focus to its row. */
 import { CloseOutlined } from '@ant-design/icons'
 import { type ReactNode, useEffect, useRef } from 'react'
 import { useT } from '../../../shared/i18n.ts'
 
 interface BesideProps {
   list: ReactNode
-  /** Nothing when no record is open. */
+  /** Null when the pane is closed. */
   record: { key: string; title: string; body: ReactNode; wide?: boolean } | null
   onClose: () => void
 }
@@ -16,7 +16,8 @@ export function SplitView({ list, record, onClose }: BesideProps) {
   const open = record !== null
   const key = record?.key
 
-  // Whoever comes from 今天, or is led to the next record, goes on with the keys in the record, and not at the top of the page.
+  // After a link from the Today page (今天) or to the next record, focus the pane, so that keyboard users do not restart at the top of the
+  // page.
   useEffect(() => {
     if (key !== undefined && document.activeElement === document.body)
       whole.current?.querySelector<HTMLElement>('.beside-record h2')?.focus()

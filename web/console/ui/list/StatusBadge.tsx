@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 
 export type Tone = 'ok' | 'wait' | 'late' | 'bad' | 'calm' | 'accent'
 
-/** A state as a word with a shape and a colour: the colour alone says nothing. */
+/** Shows a status with text, a shape and a colour, so that it never depends on colour alone. */
 export function StatusBadge({ tone, children }: { tone: Tone; children: ReactNode }) {
   return (
     <span className="mark" data-tone={tone}>

@@ -1,4 +1,4 @@
-/** 为什么: the rule behind a sentence, with its article, opened in place. */
+/** The "why" link (为什么), which expands to show the rule and article behind a message. */
 import { useId, useState } from 'react'
 import { getRule } from '#contract/directory/provisions'
 import { dynamicKey, useT } from '../../../shared/i18n.ts'
@@ -8,7 +8,7 @@ import { QueryBoundary } from '../QueryBoundary.tsx'
 
 interface WhyProps {
   ruleId: string
-  /** The wording something was judged by; without, the one of today. */
+  /** The rule version that was applied. Defaults to the current version. */
   version?: string
 }
 

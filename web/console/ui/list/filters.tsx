@@ -1,4 +1,4 @@
-/** Filters of a list as data. What is chosen stands in the address, so that it can be sent, printed and come back to. */
+/** List filters declared as data. Their values are in the URL, so that a filtered list can be shared, printed and reopened. */
 import { Button, Checkbox, Segmented } from 'antd'
 import { isDay } from '#rules'
 import { Choice } from '../field/Choice.tsx'
@@ -9,37 +9,37 @@ import { type Address, useAddress } from '../address.ts'
 
 export type Filter = {
   label: string
-  /** Others in the address that go when this one changes. */
+  /** Other URL parameters to remove when this filter changes. */
   clears?: readonly string[]
 } & (
   | { type: 'text' }
   | { type: 'day' }
   | (Named & {
       type: 'one of'
-      /** What stands for “any”. */
+      /** Label of the "any" option. */
       none?: string
-      /** Chosen while the address says nothing. */
+      /** The default when the URL has no value. */
       usual?: string
-      /** All in sight, for a few that change the whole list. */
+      /** Shows a segmented control instead of a dropdown. Use it for a few options that change the whole list. */
       spread?: true
     })
-  /** On or off; `is` stands in the address when on. */
+  /** A checkbox. `is` is its URL value when checked. */
   | { type: 'yes'; is: string }
-  /** Set by a link only; the button says what is shown, its value without `words`, and takes the filter away. */
+  /** A filter that only links can set. It appears as a button that removes it, labelled with `words` or else the value. */
   | { type: 'given'; words?: string }
 )
 
 type Value<Of> = Of extends { options: readonly (infer Option)[] } ? Option : Of extends { is: infer Is } ? Is : string
-/** What the filters say: absent when nothing is chosen, never absent when something is usual. */
+/** The filter values. A value is optional unless its filter has a `usual` default. */
 type Chosen<All> = {
   [Name in keyof All as All[Name] extends { usual: string } ? never : Name]?: Value<All[Name]>
 } & { [Name in keyof All as All[Name] extends { usual: string } ? Name : never]: Value<All[Name]> }
 
 export interface Filters {
-  /** By their name in the address. */
+  /** Filter definitions by URL parameter name. */
   all: Readonly<Record<string, Filter>>
   values: Readonly<Record<string, string | undefined>>
-  /** Does any filter leave something out? */
+  /** True if any filter without a default is set. */
   narrowed: boolean
   address: Address
 }
@@ -51,7 +51,7 @@ function valueIn(address: Address, name: string, filter: Filter): string | undef
   return filter.type === 'yes' && value !== filter.is ? undefined : value
 }
 
-/** Reads the filters from the address; what is no option of theirs counts as not chosen. */
+/** Reads the filters from the URL and ignores invalid values. */
 export function useFilters<const All extends Readonly<Record<string, Filter>>>(all: All): Filters & { chosen: Chosen<All> } {
   const address = useAddress()
   const values = Object.fromEntries(Object.entries(all).map(([name, filter]) => [name, valueIn(address, name, filter)]))
@@ -59,7 +59,7 @@ export function useFilters<const All extends Readonly<Record<string, Filter>>>(a
   return { all, address, values, chosen: values as Chosen<All>, narrowed }
 }
 
-/** What the filters leave in, a phrase each; days are said as a period instead. */
+/** Describes each active filter for printing. Omits dates, which are printed as a period, and filters with a default. */
 export const filtersInWords = ({ all, values }: Filters): string[] =>
   Object.entries(all).flatMap(([name, filter]) => {
     const value = values[name]
@@ -69,7 +69,7 @@ export const filtersInWords = ({ all, values }: Filters): string[] =>
     return [filter.type === 'given' ? (filter.words ?? value) : filter.label]
   })
 
-/** The fields of the filters, in their order. */
+/** Renders the filter inputs in declaration order. */
 export const FilterFields = ({ all, values, address }: Filters) =>
   Object.entries(all).map(([name, filter]) => (
     <FilterField

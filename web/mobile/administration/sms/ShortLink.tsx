@@ -1,4 +1,7 @@
-/** `/c`, the fixed address in text messages: mobile number and short code lead to the personal link that a message may not carry. */
+/**
+ * The page at `/c`, the fixed URL in text messages. Messages may not contain personal links, so the user enters a mobile number and a short
+ * code here to open theirs.
+ */
 import { type FormEvent, useState } from 'react'
 import { openSmsLink } from '#contract/administration/sms'
 import { phoneIn } from '../../../shared/digits.ts'

@@ -1,4 +1,4 @@
-/** The phone's pages of video: a room by itself, that of a gathering, and the way in for a guest who has only a link. */
+/** Video pages: a standalone room, a gathering's room, and the entry page for guests with an invitation link. */
 import { useState } from 'react'
 import { Link } from 'wouter'
 import { enterAsGuest, getInvitation, getRoomRecord } from '#contract/core/rooms'
@@ -48,7 +48,7 @@ export function GatheringByVideo({ organisationId, gatheringId: id }: GatheringP
   )
 }
 
-/** The same in this tab after a reload, so that a guest keeps their seat. */
+/** Returns a guest ID that survives a reload of this tab, so the guest keeps their seat. */
 function guestId(): string {
   const id = sessionStorage.getItem('guest') ?? newId()
   sessionStorage.setItem('guest', id)

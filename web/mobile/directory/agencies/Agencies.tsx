@@ -1,4 +1,4 @@
-/** 办事找谁: who answers for a matter in a place, from the village station up to the province. For everybody, signed in or not. */
+/** Agency finder (办事找谁): the agencies responsible for a matter in an area, from village station to province. Needs no sign-in. */
 import { useState } from 'react'
 import { Link, useSearch } from 'wouter'
 import { listAnswering, matters } from '#contract/directory/agencies'
@@ -16,7 +16,7 @@ type Agency = ReturnsOf<typeof listAnswering>['items'][number]
 
 export function Agencies() {
   const t = useT()
-  // Members come with the code of their county; its name is read.
+  // Links for members include their county code. `AreaSearch` looks up its name.
   const near = new URLSearchParams(useSearch()).get('in') ?? ''
   const [place, setPlace] = useState<Place | undefined>(/^\d{6}$/.test(near) ? { code: `${near}000000`, name: '' } : undefined)
   const [matter, setMatter] = useState<(typeof matters)[number]>('ANY')

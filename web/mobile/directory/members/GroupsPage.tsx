@@ -1,4 +1,4 @@
-/** 党小组: the secretary sets them up where they sit together: name, who is in it, who leads it. */
+/** Party groups page (党小组): the secretary edits each group's name, members and leader. */
 import { type FormEvent, useState } from 'react'
 import { type Branch, type Group, useGroupForm, useGroups, useGroupWords } from '../../../shared/directory/members/groups.ts'
 import { useT } from '../../../shared/i18n.ts'
@@ -28,7 +28,7 @@ export function GroupsPage() {
 function Groups({ organisationId }: { organisationId: string }) {
   const t = useT()
   const asked = useGroups(organisationId)
-  /** Which one is written about; null: a new one. */
+  /** The group being edited: null for a new group, undefined when the form is closed. */
   const [open, setOpen] = useState<Group | null>()
   return (
     <Page

@@ -1,4 +1,4 @@
-/** 展厅: where they are, what can be seen there, and each exhibit on one's own phone. For everybody, signed in or not. */
+/** Exhibition hall pages (展厅): the list of halls, one hall, and one exhibit. They need no sign-in. */
 import { Link } from 'wouter'
 import type { ReturnsOf } from '#contract/operation'
 import { getOpenEntry, listOpenEntries, listRegisters } from '#contract/directory/registers'
@@ -23,7 +23,7 @@ const said = ({ answers }: Entry, key: string): string => {
 
 const useEntry = (register: Kept, entryId: string) => useOperation(getOpenEntry, { params: { register, entryId } })
 
-/** What an entry says beside its name and its long text. */
+/** Returns a function that formats all fields of an entry except its name and description. */
 function useFacts(register: Kept) {
   const localize = useLocalize()
   const fields = useOperation(listRegisters, {}).data?.items.find(({ code }) => code === register)?.fields ?? {}

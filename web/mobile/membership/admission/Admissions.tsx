@@ -1,4 +1,4 @@
-/** 发展党员 on the phone: everybody who is on their way, one of them, a new application, and one's own way. */
+/** Party admission pages (发展党员): the applicant list, one applicant, a new application, and the user's own progress. */
 import { useState } from 'react'
 import { Link, Route, Switch, useLocation, useSearch } from 'wouter'
 import { getAdmission, getMyAdmission, listAdmissions } from '#contract/membership/admission'
@@ -18,7 +18,7 @@ import { ShortForm } from './ShortForm.tsx'
 
 const face: Face = { Form: ShortForm, Link }
 
-/** A meeting is confirmed, or the committee decides, while it is looked at. */
+/** Polling interval in milliseconds. A meeting may be confirmed, or the committee may decide, while the page is open. */
 const refetchInterval = 5000
 
 export function Admissions() {

@@ -1,4 +1,4 @@
-/** A form of a few questions, all on one page. What is typed stays on this phone until it is sent. */
+/** A single-page form for a few fields. The draft is stored on the device until it is submitted. */
 import { useState } from 'react'
 import { amissIn, type Answers, asked, given } from '#procedures'
 import type { FormProps } from '../../../shared/membership/admission/translations.ts'
@@ -13,7 +13,7 @@ import { FormField } from '../../ui/form/FormField.tsx'
 import { ErrorMessage } from '../../ui/Wrong.tsx'
 import { ProcedureField } from '../../public-services/services/ProcedureField.tsx'
 
-/** More choices stand in a list that opens. */
+/** A field with more options than this uses a dropdown. */
 const mostSpread = 6
 
 export function ShortForm({ form, name, act, before, busy, problem, onSend, onClose }: FormProps) {

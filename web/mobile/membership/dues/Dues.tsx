@@ -1,4 +1,4 @@
-/** 党费 on the phone: my own, the book of my post, and the page of the test provider. Fetched when it is first opened. */
+/** Dues pages (党费): the user's own dues, the organisation's ledger, and the test payment page. Lazy-loaded. */
 import { useState } from 'react'
 import { Route, Switch, useLocation, useSearch } from 'wouter'
 import { getMyDues, getMyReceipt, payForTest, putMyOrder } from '#contract/membership/dues'
@@ -123,7 +123,7 @@ function Book() {
   )
 }
 
-/** Stands in for the page of a bank. */
+/** Simulates a bank's payment page. */
 function TestPayment({ orderId }: { orderId: string }) {
   const t = useT()
   const fen = Number(new URLSearchParams(useSearch()).get('fen')) || 0

@@ -1,4 +1,7 @@
-/** 建议转接: whoever has settled where they float finds the form filled in; so does their branch. */
+/**
+ * Suggested transfers (建议转接): offers a prefilled transfer form to a floating member who has settled at the destination, and to their
+ * branch.
+ */
 import { useState } from 'react'
 import { useLocation } from 'wouter'
 import { openCase, openMyCase } from '#contract/core/cases'

@@ -1,4 +1,7 @@
-/** One area of the served area or the province, found by characters, pinyin or initials; without a network by its prefecture. */
+/**
+ * Area picker. Searches the served area or the province by Chinese characters, pinyin or initials. When offline, it offers a list of
+ * prefectures.
+ */
 import { useState } from 'react'
 import { getArea, searchAreas } from '#contract/directory/areas'
 import { useT } from '../../../shared/i18n.ts'
@@ -9,7 +12,7 @@ import { Finder } from '../../ui/Finder.tsx'
 import { OneOf } from '../../ui/OneOf.tsx'
 import { divisionName, wholeCode } from './places.ts'
 
-/** So many finds are shown; whoever means another one writes on. */
+/** Users type more characters to narrow the results. */
 const mostFinds = 6
 
 export interface Place {
@@ -20,14 +23,14 @@ export interface Place {
 interface AreaSearchProps {
   label: string
   hint?: string
-  /** A prefecture will not do, so none is offered without a network. */
+  /** Disables the offline prefecture list, for callers that need a more precise area. */
   exact?: boolean
   /** Searches beyond the served area. */
   wholeProvince?: boolean
   wrong?: string | undefined
   place: Place | undefined
   onChange: (place: Place | undefined) => void
-  /** Hears what is typed, to look for it once there is a network. */
+  /** Receives the search text, so that the caller can repeat the search when back online. */
   onSought?: ((words: string) => void) | undefined
 }
 
@@ -44,7 +47,7 @@ export function AreaSearch({ label, hint, exact = false, wholeProvince = false, 
     { query: { q: words, within: served?.code, limit: mostFinds } },
     { enabled: words !== '', keep: true },
   )
-  // Of a form that came back only the code is known.
+  // A form restored from a rejected command has only the area code, so look up the name.
   const unnamed = place?.name === ''
   const known = useOperation(getArea, { params: { code: wholeCode(place?.code ?? '') } }, { enabled: unnamed })
   const away = request.error?.code === 'OFFLINE' && request.data === undefined
@@ -94,6 +97,6 @@ export function AreaSearch({ label, hint, exact = false, wholeProvince = false, 
   )
 }
 
-/** 昆明市 › 官渡区: without the province, which is said by where one searches. */
+/** Formats an area as 昆明市 › 官渡区. Omits the province, which is always the same. */
 const trailOf = (name: string, trail: readonly { name: string }[]) =>
   [...trail.slice(1).map((above) => above.name), ...(trail.at(-1)?.name === name ? [] : [name])].join(' › ')

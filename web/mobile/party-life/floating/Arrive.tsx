@@ -1,4 +1,4 @@
-/** 报到 by the link or poster of a host: who takes one in, what follows, one tap. */
+/** Page for reporting in (报到), opened from a host's link or poster. Shows the host and the next steps, and confirms with one tap. */
 import { useState } from 'react'
 import { useLocation } from 'wouter'
 import { getMyFloating, takeMyStep } from '#contract/party-life/floating'

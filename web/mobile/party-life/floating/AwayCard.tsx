@@ -1,4 +1,4 @@
-/** For somebody away: where it stands, what comes next, and the pass, from the first page. */
+/** Home page card for a floating member: registration status, next step, and a link to the pass. */
 import { Link } from 'wouter'
 import { floatStateWords, isAway } from '#rules'
 import { useLocalize, useT } from '../../../shared/i18n.ts'

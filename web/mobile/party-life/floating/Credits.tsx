@@ -1,4 +1,7 @@
-/** How one stands to what the branch at home asks: what was attended at the host counts at home, each with the sentence and its article. */
+/**
+ * Shows which attendance duties of the home branch a floating member has met, with the rule for each. Attendance at the host counts at
+ * home.
+ */
 import { useState } from 'react'
 import { segmentKinds } from '#contract/party-life/meetings'
 import { useLocalize, useT } from '../../../shared/i18n.ts'
@@ -10,7 +13,7 @@ import type { Credit } from './words.ts'
 
 const isMet = ({ credit }: Credit) => credit === 'MET_AT_HOME' || credit === 'MET_AT_HOST'
 
-/** Its time is over and it was not attended: said plainly, nothing is left to be done about it. */
+/** True if the period ended without attendance, so the member can no longer act on it. */
 const isPast = ({ credit, periodEnd }: Credit) => credit === 'OPEN' && periodEnd < today()
 
 export function Credits({ credits }: { credits: readonly Credit[] }) {

@@ -1,4 +1,4 @@
-/** Where to: inside the province by search, outside by its province; as near as the branch has to know and no nearer. */
+/** Destination fields: an area search inside the province, or a province list outside it. Asks for no more detail than the branch needs. */
 import type { z } from 'zod'
 import type { Destination as DestinationShape } from '#contract/party-life/floating'
 import type { Problem } from '../../../shared/client.ts'
@@ -11,7 +11,7 @@ import { OneOf } from '../../ui/OneOf.tsx'
 import { AreaSearch } from './AreaSearch.tsx'
 import { isInside, provinceOf } from './places.ts'
 
-/** A destination while it is being written. */
+/** The form values of a destination. */
 export interface Going {
   inside: boolean
   code: string
@@ -23,7 +23,10 @@ export interface Going {
 
 export const nowhere: Going = { inside: true, code: '', name: '', place: '', unit: '', fixed: false }
 
-/** Outside the platform knows no places, so that the name of the province is kept with what was written. */
+/**
+ * Converts form values to the API shape. The platform has no area data outside the province, so there the province name is prepended to
+ * `place`.
+ */
 export const destinationOf = ({ inside, code, name, place, unit, fixed }: Going): z.output<typeof DestinationShape> => ({
   areaCode: code,
   place: inside ? place.trim() : `${name}${place.trim()}`,
@@ -32,8 +35,9 @@ export const destinationOf = ({ inside, code, name, place, unit, fixed }: Going)
 })
 
 /**
- * A destination that was sent, to be changed. @param name of its area where it lies in the province; '' when only its code is known
- * @param nameOf of a province, in Chinese
+ * Converts a submitted destination back to form values.
+ * @param name the area name if inside the province; '' if only the code is known
+ * @param nameOf returns a province's Chinese name
  */
 export function goingAgain(destination: z.input<typeof DestinationShape>, name: string, nameOf: (province: string) => string): Going {
   const { areaCode, place = '', unit = '', fixed } = destination
@@ -81,7 +85,7 @@ export function DestinationFields({ going, problem, onChange }: DestinationField
               none={t('mobile.floating.area.choose')}
               value={going.code}
               options={otherProvinces().map((code) => ({ value: code, name: t(dynamicKey(`mobile.floating.place.${code}`)) }))}
-              // On record it stands in Chinese, whatever language it was chosen in.
+              // The name is always stored in Chinese, whatever the UI language.
               onChange={(code) => change({ code, name: code === '' ? '' : t(dynamicKey(`mobile.floating.place.${code}`), { lng: 'zh' }) })}
             />
           )}

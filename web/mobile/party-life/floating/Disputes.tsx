@@ -1,4 +1,4 @@
-/** 答复异议: what members say is wrong in the record of their part here, each answered where it is read. */
+/** Lists members' disputes about their participation records at this organisation, each with a reply form (答复异议). */
 import { useState } from 'react'
 import { answerDispute, listParticipations, participationStates } from '#contract/party-life/participations'
 import { showDay } from '../../../shared/dates.ts'

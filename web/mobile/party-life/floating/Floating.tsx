@@ -1,4 +1,4 @@
-/** 外出: the pages of a member away from home, in one piece that is fetched when it is first opened. */
+/** Routes of the floating member pages (外出), lazy-loaded as one chunk. */
 import { Route, Switch } from 'wouter'
 import { Missing } from '../../ui/Missing.tsx'
 import { Arrive } from './Arrive.tsx'

@@ -1,4 +1,4 @@
-/** 合我的班次: the parts of a week in which one is free. */
+/** Bottom sheet where the member selects their free times in a week (合我的班次). */
 import { useT } from '../../../shared/i18n.ts'
 import { Chips } from '../../ui/Chips.tsx'
 import { BottomSheet } from '../../ui/Sheet.tsx'

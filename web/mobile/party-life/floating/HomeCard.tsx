@@ -1,4 +1,4 @@
-/** Asks on the first page whether one is away. Most are not, and what says more, the rules with it, is not fetched for them. */
+/** Checks on the home page whether the member is registered as floating. Most are not, so the card and its rules are lazy-loaded. */
 import { lazy, Suspense } from 'react'
 import { getMyFloating } from '#contract/party-life/floating'
 import { useOperation } from '../../../shared/query.ts'

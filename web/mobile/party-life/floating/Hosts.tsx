@@ -1,4 +1,4 @@
-/** 找组织: where a floating member is welcome, with everything needed to get there and to be understood. */
+/** Host finder (找组织): organisations that accept floating members, with directions, contact details and spoken languages. */
 import { useState } from 'react'
 import { Link } from 'wouter'
 import type { z } from 'zod'
@@ -17,7 +17,7 @@ import { beginOf, divisionName } from './places.ts'
 
 type HostPlace = z.output<typeof HostPlaceShape>
 
-/** A village or township seldom has more than one; its county is looked at. */
+/** A village or township rarely has more than one host, so searches cover at least the county. */
 const countyDigits = 6
 
 export function Hosts() {
@@ -26,7 +26,7 @@ export function Hosts() {
   const registration = my.data?.registration ?? null
   const [chosen, setChosen] = useState<Place | 'none'>()
   const [q, setQ] = useState('')
-  // First the whole prefecture: the nearest one may stand across the line between two counties.
+  // Default to the whole prefecture, because the nearest host may be in a neighbouring county.
   const near = useRegion()?.divisions.find(({ code }) => registration?.destination.areaCode.startsWith(beginOf(code)))
   const place = chosen ?? (near === undefined ? 'none' : { code: near.code, name: divisionName(near) })
   const areaCode = place === 'none' ? undefined : beginOf(place.code).slice(0, countyDigits)
@@ -82,7 +82,7 @@ export function Hosts() {
 interface HostCardProps {
   host: HostPlace
   mayReport: boolean
-  /** Has one reported here? */
+  /** True if the member has reported in at this host. */
   isMine: boolean
 }
 
@@ -121,7 +121,7 @@ function HostCard({ host, mayReport, isMine }: HostCardProps) {
   )
 }
 
-/** Address, hours, way: as the host publishes them. */
+/** Shows the address, hours, directions and contact details that the host has published. */
 export function HostFacts({ host }: { host: HostPlace }) {
   const t = useT()
   return (

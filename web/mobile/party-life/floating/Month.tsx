@@ -1,4 +1,7 @@
-/** 我的一个月: what home and host do, in one list by day; what fits one's shifts first; and how the month's duties stand. */
+/**
+ * Monthly view (我的一个月): home and host gatherings by day, and the status of the month's duties. Within a day, gatherings in the
+ * member's free time come first.
+ */
 import { useState } from 'react'
 import { Link } from 'wouter'
 import { attendanceStates, gatheringModes, segmentKinds } from '#contract/party-life/meetings'
@@ -68,7 +71,7 @@ export function Month() {
   )
 }
 
-/** Days in order, each with what is on it, by the clock. */
+/** Groups items by day, in chronological order. */
 function byDay(items: readonly MonthItem[]): [day: string, items: MonthItem[]][] {
   const days = new Map<string, MonthItem[]>()
   for (const item of items.toSorted((one, other) => one.plannedStart.localeCompare(other.plannedStart))) {
@@ -80,9 +83,9 @@ function byDay(items: readonly MonthItem[]): [day: string, items: MonthItem[]][]
 
 interface ItemCardProps {
   item: MonthItem
-  /** Does it fit one's shifts? */
+  /** True if the gathering is in the member's free time. */
   fitting: boolean
-  /** Everything of the month, for the other of two at the same time. */
+  /** All items of the month, to look up an overlapping gathering. */
   all: readonly MonthItem[]
 }
 
@@ -94,7 +97,7 @@ function ItemCard({ item, fitting, all }: ItemCardProps) {
   const [asking, setAsking] = useState(false)
   const { side, organisationId, organisationName, gatheringId, title, plannedStart, plannedEnd, overlap } = item
   const kinds = item.kinds.map((kind) => t(segmentKinds.words[kind])).join(' + ')
-  // What is only open to guests has no page for those who are not assigned there.
+  // A host's gathering may be open to guests, but only members assigned to that host can open its page.
   const opens = side === 'HOME' || me.posts.some((post) => post.organisationId === organisationId)
   const other = overlap === null ? undefined : all.find((each) => each.gatheringId === overlap.gatheringId)
   const rather = overlap !== null && overlap.rather === side
@@ -145,7 +148,7 @@ function ItemCard({ item, fitting, all }: ItemCardProps) {
 
 const states = ['EXPECTED', 'PRESENT_ONSITE', 'PRESENT_ONLINE', 'LEAVE', 'ABSENT', 'EXCUSED_LONG_TERM'] as const
 
-/** One's own line on the roster. */
+/** Shows the member's own attendance status. */
 function Mark({ my }: { my: string }) {
   const t = useT()
   const known = states.find((state) => state === my)

@@ -1,4 +1,6 @@
-/** 外出登记: not away — the form; away — where it stands, what comes next, what has a date, and the steps one may take oneself. */
+/**
+ * Floating registration page (外出登记). Shows the form, or for a registered member the status, next step, deadlines and available actions.
+ */
 import { useState } from 'react'
 import { Link } from 'wouter'
 import { floatReasons, getMyFloating, registerMyself, takeMyStep } from '#contract/party-life/floating'
@@ -30,7 +32,7 @@ export function Out() {
   const t = useT()
   const { me } = useSession()
   const request = useOperation(getMyFloating, {}, { enabled: me.member !== null })
-  // Of somebody away everything is kept here; who is not can still register, without a network too.
+  // A floating member's data is always cached. Offline with no cached data means not registered, so offer the form.
   const unknown = request.data === undefined && request.error?.code === 'OFFLINE'
   return (
     <Page title={t('mobile.floating.title')} back="/me">
@@ -50,7 +52,7 @@ export function Out() {
   )
 }
 
-/** What was done here and has not arrived: safe, and on its way by itself. */
+/** Lists registrations and steps that wait in the outbox. */
 export function Written() {
   const t = useT()
   const { waiting } = useSync()
@@ -76,7 +78,7 @@ function Standing({ my }: { my: MyFloating }) {
   const { registration } = my
   const again = asked ?? (refused !== undefined && registration !== null && !isAway(registration.state))
   if (registration === null || again) {
-    // What was written down without a network is not asked for a second time; the form that is being sent stays until it is answered.
+    // Hide the form if a registration is already queued. While it is being sent, keep the form until the response arrives.
     if (!sending && waiting.some(({ operation }) => operation === registerMyself.id)) return null
     return (
       <>
@@ -106,7 +108,7 @@ function Standing({ my }: { my: MyFloating }) {
   )
 }
 
-/** Where it stands, in words, and what happens next. */
+/** Shows the registration status and the next step. */
 function Where({ registration }: { registration: Registration }) {
   const t = useT()
   const localize = useLocalize()
@@ -123,7 +125,7 @@ function Where({ registration }: { registration: Registration }) {
   )
 }
 
-/** 党员证明信, handed to another app or kept. */
+/** Button to share or download the letter of membership (党员证明信). */
 function Letter() {
   const t = useT()
   const { take, taking, problem } = useFile(() => callForFile(getMyLetter, {}), canShare() ? shareFile : keepFile)
@@ -137,18 +139,18 @@ function Letter() {
   )
 }
 
-/** What the member may do now. */
+/** Buttons for the steps that the member may take now. */
 function Own({ my, registration }: { my: MyFloating; registration: Registration }) {
   const t = useT()
   const [chosen, setOpen] = useState<'MOVE' | 'REPORT_BACK' | 'CHANGE' | 'BACK' | null>()
   const close = () => setOpen(null)
-  // What came back refused is open again, until it is closed.
+  // Reopen the form of a rejected command until the user closes it.
   const changed = useRefused(registerMyself, { registrationId: registration.id })
   const step = useRefused(takeMyStep, { registrationId: registration.id })?.body.action
   const refused = changed !== undefined ? 'CHANGE' : step === 'MOVE' || step === 'REPORT_BACK' ? step : null
   const open = chosen === undefined ? refused : chosen
   const { waiting } = useSync()
-  // A step that was taken here and has not arrived is not offered again.
+  // Do not offer a step that is already queued in the outbox.
   const taken = waiting.filter(({ operation }) => operation === takeMyStep.id).map(({ body }) => (body as { action: string }).action)
   const may = registration.may.filter((action) => !taken.includes(action))
   const isNew = registration.state === 'REGISTERED_OUT'
@@ -188,7 +190,7 @@ function Own({ my, registration }: { my: MyFloating; registration: Registration 
   )
 }
 
-/** What has a date: each asks for something, says by when, and opens into its article. */
+/** Lists deadlines, each with the required action, the due date and a link to its rule. */
 function Dated({ clocks }: { clocks: readonly Clock[] }) {
   const t = useT()
   const localize = useLocalize()
@@ -219,7 +221,7 @@ function Dated({ clocks }: { clocks: readonly Clock[] }) {
   )
 }
 
-/** The other pages of somebody away. */
+/** Links to the other floating member pages. */
 function Ways({ away }: { away: boolean }) {
   const t = useT()
   const ofAbsence = [
@@ -230,7 +232,7 @@ function Ways({ away }: { away: boolean }) {
   return <Rows rows={[...(away ? ofAbsence : []), { href: '/floating/hosts', name: t('mobile.floating.hosts.title') }]} />
 }
 
-/** What is on record, as home and host see it too. */
+/** Shows the stored registration. Home and host see the same data. */
 function About({ registration }: { registration: Registration }) {
   const t = useT()
   const localize = useLocalize()

@@ -1,4 +1,7 @@
-/** 外出登记: a few questions, and before anything is sent what is advised — a letter, a transfer or the pass — with its article. */
+/**
+ * Floating registration form (外出登记). Before submission it shows whether the rules advise a letter, a transfer or a pass, and cites the
+ * article.
+ */
 import { useState, type FormEvent } from 'react'
 import { floatReasons, registerMyself } from '#contract/party-life/floating'
 import { departureAdvice } from '#rules'
@@ -20,12 +23,12 @@ import { type Refused, useRefused } from '../../portal/sync/useRefused.ts'
 import { DestinationFields, destinationOf, goingAgain, type Going, nowhere } from './DestinationFields.tsx'
 import { areaNameOf, type MyFloating, type Registration } from './words.ts'
 
-/** What is said at its own field. */
+/** Errors for these paths appear beside their fields. */
 const fields = ['body.destination', 'body.reason', 'body.outOn', 'body.expectedBackOn', 'body.contactId']
 
 interface RegistrationFormProps {
   my: MyFloating
-  /** A registration that is corrected; undefined for a new one. */
+  /** The registration to edit; undefined for a new one. */
   before?: Registration | undefined
   onDone: () => void
 }
@@ -36,11 +39,11 @@ interface Typed {
   outOn: string
   backOn: string
   contactId: string
-  /** Of the registration upon which this was typed. */
+  /** The version of the registration that this draft is based on. */
   version: number | undefined
 }
 
-/** It opens when it is known whether what was written here before has been refused. */
+/** Waits for the offline store to open, so that a rejected submission can prefill the form. */
 export function RegistrationForm(props: RegistrationFormProps) {
   const { open } = useSync()
   const refused = useRefused(registerMyself, props.before && { registrationId: props.before.id })
@@ -81,7 +84,7 @@ function Form({ my, before, refused, onDone }: RegistrationFormProps & { refused
     try {
       await run({ params: { registrationId: id }, body })
     } catch (error) {
-      // The form goes on with what came back, upon what is on record by then.
+      // Drop the stale draft. The form continues with the rejected values and the current version.
       if ((error as Problem).code === 'STALE_VERSION') draft.clear()
       throw error
     }
@@ -144,7 +147,7 @@ function Form({ my, before, refused, onDone }: RegistrationFormProps & { refused
   )
 }
 
-/** What the rules advise for these answers, before they are sent. */
+/** Shows the rules' advice for the current form values. */
 function Advised(departure: Parameters<typeof departureAdvice>[0]) {
   const t = useT()
   const localize = useLocalize()

@@ -1,4 +1,4 @@
-/** What the member does from afar: another place, a word to the branch at home, another day of return. */
+/** Forms for a floating member to change the destination, report to the home branch, or change the return date. */
 import { useState } from 'react'
 import { registerMyself, takeMyStep } from '#contract/party-life/floating'
 import { getMyLedger } from '#contract/party-life/participations'
@@ -18,7 +18,7 @@ interface StepProps {
   onClose: () => void
 }
 
-/** A step of one's own, as the rules ask it; one that came back refused stands again as it was sent, under its id. */
+/** Form for one step, with the fields that the rules require. A rejected step is restored with its values and ID. */
 export function StepSheet({ registration, way: action, onClose }: StepProps & { way: 'MOVE' | 'REPORT_BACK' }) {
   const t = useT()
   const { id, homeName: branch, hostName: host } = registration
@@ -33,7 +33,7 @@ export function StepSheet({ registration, way: action, onClose }: StepProps & { 
     sent ? goingAgain(sent, '', (province) => t(dynamicKey(`mobile.floating.place.${province}`), { lng: 'zh' })) : nowhere,
   )
   const [own, setOwn] = useState(refused?.body.note)
-  // What is on record is filled in: nobody writes down twice what is known.
+  // Prefill the report from the ledger, so that the member does not retype recorded facts.
   const { draft } = useOperation(getMyLedger, { params: { year: thisYear() } }, { enabled: action === 'REPORT_BACK' }).data ?? {}
   const text = own ?? draft ?? ''
   const note = text.trim()
@@ -76,7 +76,7 @@ export function StepSheet({ registration, way: action, onClose }: StepProps & { 
   )
 }
 
-/** Home earlier, or away for longer: the day is put right, and home is told. */
+/** Form to change the expected return date. The home branch is notified. */
 export function BackSheet({ registration, onClose }: StepProps) {
   const t = useT()
   const { id, reason, destination, outOn, contactId, note, version } = registration

@@ -1,4 +1,4 @@
-/** 轮到您: members who are away or guests here, each with the one thing that waits for the branch's secretary. */
+/** The branch secretary's pending tasks (轮到您) for outgoing and incoming floating members. */
 import { useState } from 'react'
 import { Link, useSearch } from 'wouter'
 import type { z } from 'zod'
@@ -66,7 +66,10 @@ export function Turns() {
   )
 }
 
-/** Whom a notice speaks of: where they stand, and what they reported. Nothing, when they are not looked after from here any more. */
+/**
+ * Shows the status and history of the member that a notification links to. Renders nothing if this branch is no longer responsible for
+ * them.
+ */
 function About({ organisationId, registrationId }: { organisationId: string; registrationId: string }) {
   const localize = useLocalize()
   const { data: registration } = useOperation(getRegistration, { params: { organisationId, registrationId } })
@@ -89,7 +92,7 @@ interface ThingProps {
   organisationId: string
 }
 
-/** The one button; what a committee does needs the console. */
+/** Action buttons for one task. Committee tasks (issuing or renewing a pass) are available only in the console. */
 function OneThing({ turn: { turn, side, act: word }, person, organisationId }: ThingProps) {
   const t = useT()
   const act = useLocalize()(word)
@@ -147,7 +150,7 @@ function OneThing({ turn: { turn, side, act: word }, person, organisationId }: T
   )
 }
 
-/** 支部联系人: another member of the branch, who keeps contact. */
+/** Form to assign the branch contact (支部联系人), a member who stays in touch with the floating member. */
 function NameContact({ person, organisationId, onClose }: Omit<ThingProps, 'turn'> & { onClose: () => void }) {
   const t = useT()
   const [contactId, setContactId] = useState('')

@@ -1,4 +1,7 @@
-/** 我的台账: a year of somebody away, row by row as home and host see it; what does not fit is disputed in sight of all three. */
+/**
+ * A floating member's yearly ledger (我的台账). The member can dispute a wrong row. Member, home and host all see the same rows and
+ * disputes.
+ */
 import { useState } from 'react'
 import { useLocation } from 'wouter'
 import { disputeParticipation, getMyLedger, participationStates } from '#contract/party-life/participations'
@@ -19,10 +22,10 @@ import { type Refused, useRefused } from '../../portal/sync/useRefused.ts'
 import { Credits } from './Credits.tsx'
 import type { Participation } from './words.ts'
 
-/** So many years back are offered; who went out longer ago asks for them by address. */
+/** Maximum number of years in the selector. Earlier years are reachable by URL. */
 const mostYears = 5
 
-/** From the year one went out to this one, the last first. */
+/** Returns the years from departure to now, latest first. */
 function yearsSince(outOn: string | undefined, shown: string): string[] {
   const last = Number(thisYear())
   const first = Math.max(outOn === undefined ? last : Number(outOn.slice(0, 4)), last - mostYears + 1)
@@ -92,7 +95,7 @@ export function YearOfMine({ year }: { year: string }) {
   )
 }
 
-/** Numbers only; nobody is compared with anybody. */
+/** Shows attendance counts. By design there is no comparison with other members. */
 function Totals({ participations, year }: { participations: readonly Participation[]; year: string }) {
   const t = useT()
   const count = (state: Participation['attendance']) => participations.filter(({ attendance }) => attendance === state).length
@@ -126,7 +129,7 @@ function Signed({ name, at, of }: { name: string; at: string; of: string }) {
 
 const marks = { PRESENT: 'ok', LEAVE: 'wait', ABSENT: 'late' } as const
 
-/** One participation: one row, the same for member, home and host. */
+/** One participation record, with its dispute and reply if any. */
 function PartCard({ participation }: { participation: Participation }) {
   const t = useT()
   const language = useLanguage()

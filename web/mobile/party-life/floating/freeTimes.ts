@@ -1,9 +1,9 @@
-/** When somebody is free in an ordinary week, and which gatherings fit. Kept on this phone only, with what it keeps sealed; never sent. */
+/** The member's weekly free times, used to highlight suitable gatherings. Stored encrypted on the device and never sent to the server. */
 import { dayOf } from '../../../shared/dates.ts'
 import { useSealedWord } from '../../ui/sealedWord.ts'
 
 export const weekdays = ['1', '2', '3', '4', '5', '6', '7'] as const
-/** Before noon, until six, and after. */
+/** Morning (before 12:00), afternoon (before 18:00) and evening. */
 export const parts = ['M', 'A', 'E'] as const
 
 /** A part of a weekday, for example `6A`, Saturday afternoon. */
@@ -12,7 +12,7 @@ export type FreeTime = `${(typeof weekdays)[number]}${(typeof parts)[number]}`
 const eveningHour = 18
 const noonHour = 12
 
-/** The part of the week a moment falls into, by the clock of Asia/Shanghai. */
+/** Returns the weekly time slot of a timestamp, in Asia/Shanghai time. */
 function partOf(moment: string): FreeTime {
   const day = dayOf(new Date(moment))
   const weekday = new Date(`${day}T00:00:00Z`).getUTCDay()
@@ -21,13 +21,13 @@ function partOf(moment: string): FreeTime {
   return `${String(weekday === 0 ? 7 : weekday) as (typeof weekdays)[number]}${part}`
 }
 
-/** Does a gathering begin and end while one is free? */
+/** Returns true if a gathering both starts and ends in the member's free time. */
 export const fits = (
   { plannedStart, plannedEnd }: { plannedStart: string; plannedEnd: string | null },
   free: readonly FreeTime[],
 ): boolean => free.includes(partOf(plannedStart)) && (plannedEnd === null || free.includes(partOf(plannedEnd)))
 
-/** What one said, and how to say it anew. */
+/** Reads and updates the stored free times. */
 export function useFreeTimes(): { free: readonly FreeTime[]; setFree: (free: readonly FreeTime[]) => void } {
   const { value, keep } = useSealedWord<readonly FreeTime[]>('free')
   return { free: value ?? [], setFree: keep }

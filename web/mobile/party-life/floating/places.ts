@@ -1,4 +1,4 @@
-/** Where somebody goes, as a phone asks for it: places of the province by search, others by their province. */
+/** Area code functions for floating destinations. */
 import { dynamicKey, translate } from '../../../shared/i18n.ts'
 import { isInProvince, type Region } from '../../../shared/installation.ts'
 import { placeOf } from '../../../shared/directory/maps/places.ts'
@@ -7,18 +7,21 @@ import { placeOf } from '../../../shared/directory/maps/places.ts'
 export const divisionName = ({ code, name }: Region['divisions'][number]): string =>
   placeOf(code) === undefined ? name : translate(dynamicKey(`mobile.floating.place.${code.slice(0, 6)}`))
 
-/** The twelve digits of an area of the province. */
+/** Pads an area code to twelve digits. */
 export const wholeCode = (code: string): string => code.padEnd(12, '0')
 
-/** The digits an area and everything below it begin with: 云南省 53, a prefecture 4, a county 6, a township 9. */
+/**
+ * Returns the code prefix shared by an area and its descendants: 2 digits for a province (云南省 53), 4 for a prefecture, 6 for a county, 9
+ * for a township.
+ */
 export function beginOf(code: string): string {
   const whole = wholeCode(code)
   for (const digits of [2, 4, 6, 9]) if (/^0+$/.test(whole.slice(digits))) return whole.slice(0, digits)
   return whole
 }
 
-/** The province outside of which somebody is: of a county there, its province. */
+/** Returns the six-digit code of the province that contains an area. */
 export const provinceOf = (code: string): string => code.slice(0, 2).padEnd(6, '0')
 
-/** Is this place in the province the platform serves? */
+/** Returns true if the code is empty or in the province that the platform serves. */
 export const isInside = (code: string): boolean => code === '' || isInProvince(code)

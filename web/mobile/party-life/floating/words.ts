@@ -1,4 +1,4 @@
-/** What floating looks like in the data, and the few words that several of its pages say. */
+/** Types and display functions shared by the floating member pages. */
 import type { z } from 'zod'
 import type { MyFloating as MyFloatingShape, Registration as RegistrationShape } from '#contract/party-life/floating'
 import type {
@@ -14,19 +14,19 @@ export type Credit = z.output<typeof CreditShape>
 export type MonthItem = z.output<typeof MonthItemShape>
 export type Participation = z.output<typeof ParticipationShape>
 
-/** Late ones first, then the one that ends first. */
+/** Sorts deadlines: overdue first, then by due date. */
 export const byUrgency = (clocks: readonly Clock[]): Clock[] =>
   clocks.toSorted((one, other) => Number(other.late) - Number(one.late) || one.dueOn.localeCompare(other.dueOn))
 
-/** The area somebody went to: the name without the place they wrote beside it. */
+/** Returns the destination's area name without the free-text place. */
 export const areaNameOf = ({ destination: { place }, destinationName }: Registration): string =>
   (place !== '' && destinationName.endsWith(place) ? destinationName.slice(0, -place.length) : destinationName).trim()
 
-/** What comes next, by name: short absences get a letter and no pass. */
+/** Returns the translation key suffix for the next step. A short absence gets a letter instead of a pass. */
 export const nextNameOf = ({ state, advice, hasLetter }: Registration) =>
   state !== 'REGISTERED_OUT' || advice.every(({ ruleId }) => ruleId !== 'FLOW-CERTIFICATE') ? state : hasLetter ? 'LETTER' : 'CERTIFICATE'
 
-/** Fills the sentence of what comes next. */
+/** Returns the interpolation values for the next-step message. */
 export const nextOf = ({ hostName, branchName, contactName, homeName }: Registration) => ({
   host: hostName,
   branch: branchName === '' ? hostName : branchName,

@@ -1,4 +1,4 @@
-/** One gathering in a list: the day, what it is, where, its state, and for me the one thing to do. */
+/** List card for a gathering: date, title, place, state and the user's main action. */
 import { Link } from 'wouter'
 import { gatheringModes, segmentKinds } from '#contract/party-life/meetings'
 import { isGoing, isSettled } from '#rules'
@@ -12,9 +12,9 @@ import { showWeekday } from '../../ui/days.ts'
 interface GatheringCardProps {
   gathering: GatheringRow
   my?: Attendance | null | undefined
-  /** The branch is named where gatherings of several branches stand together. */
+  /** Shows the branch name, for lists that mix several branches. */
   named?: boolean
-  /** The shortest way to the one thing to do. */
+  /** Link to the main action. */
   action?: { name: string; href: string; quiet?: boolean } | undefined
 }
 

@@ -1,4 +1,6 @@
-/** 组织: the gatherings month by month, those to come and those held; of my branch for its secretary and recorder, mine for everybody. */
+/**
+ * Organisation tab (组织): the user's upcoming and past gatherings by month. Secretaries and recorders can also list the whole branch's.
+ */
 import { useState } from 'react'
 import { Link } from 'wouter'
 import { listGatherings, listMyGatherings, segmentKinds } from '#contract/party-life/meetings'
@@ -113,7 +115,7 @@ export function Meetings() {
 interface GroupProps {
   title: string
   rows: readonly (GatheringRow & Partial<MyGathering>)[]
-  /** Gatherings of another branch than this are named with their branch; undefined: none is. */
+  /** The user's organisation ID. Gatherings of other organisations show their branch name. If undefined, none does. */
   named: string | undefined
 }
 

@@ -1,4 +1,7 @@
-/** 本季度还缺的，最省事地安排好: what the rules propose, to be looked at, changed and accepted. Accepting makes ordinary gatherings. */
+/**
+ * Automatic scheduling (本季度还缺的，最省事地安排好): proposes the fewest gatherings that meet the open duties. The user can edit them.
+ * Accepting creates ordinary gatherings.
+ */
 import { useState } from 'react'
 import { useLocation, useSearch } from 'wouter'
 import { putGathering } from '#contract/party-life/meetings'
@@ -33,7 +36,7 @@ export function Arrange() {
   )
 }
 
-/** Ids are made once with the proposal, so that accepting twice is once. */
+/** Generates the IDs together with the proposal, so that accepting it is idempotent. */
 const withIds = <P extends Pick<ProposedAddition, 'kinds' | 'agenda'>>(proposal: P) => ({
   ...proposal,
   segments: proposal.kinds.map((kind) => ({ id: newId(), kind })),
@@ -42,11 +45,11 @@ const withIds = <P extends Pick<ProposedAddition, 'kinds' | 'agenda'>>(proposal:
 
 interface Item extends ReturnType<typeof withIds<ProposedGathering>> {
   id: string
-  /** The kit whose agenda is taken over. */
+  /** The kit whose agenda is copied. */
   kit: Kit | undefined
 }
 
-/** What is on the agenda beside what a kit brings for its theme day. */
+/** Returns the agenda lines, without the theme day's lines if a kit replaces them. */
 const linesOf = ({ kit, kinds, agenda }: Item) => (kit === undefined ? agenda : agendaFor(kinds.filter((kind) => kind !== 'THEME_DAY')))
 
 const toggled = (ids: ReadonlySet<string>, id: string, is: boolean) => new Set(is ? [...ids, id] : [...ids].filter((each) => each !== id))
@@ -55,7 +58,7 @@ function Proposals({ title: heading, of, wholeYear }: { title: string; of: YearO
   const t = useT()
   const localize = useLocalize()
   const [, navigate] = useLocation()
-  // What was proposed when the page was opened stays while it is edited, whatever arrives meanwhile.
+  // Calculate the proposal once, so that new data does not change it during editing.
   const [proposed] = useState(() => (wholeYear ? arrangeYear(of) : arrangeQuarter(of)))
   const [items, setItems] = useState<Item[]>(() => proposed.gatherings.map((each) => ({ ...withIds(each), id: newId(), kit: undefined })))
   const [added] = useState(() => proposed.additions.map((each) => ({ ...withIds(each), id: each.gatheringId })))
@@ -71,7 +74,7 @@ function Proposals({ title: heading, of, wholeYear }: { title: string; of: YearO
   const agendaOf = (lines: readonly LocalizedText[], ids: readonly string[]) =>
     lines.map((line, n) => ({ id: ids[n] ?? '', title: localize(line), note: '' }))
 
-  /** All at once: each is kept on this phone before the first has arrived, and is sent also when the page is closed. */
+  /** Submits all items in parallel, so that all reach the outbox at once and are sent even if the page closes. */
   async function accept(): Promise<void> {
     const left = works.filter(({ id }) => !done.has(id))
     const all = await Promise.allSettled(
@@ -254,7 +257,7 @@ function Take({ taken, title, onTake }: { taken: boolean; title: string; onTake:
   )
 }
 
-/** For a theme day: the kits from above for its month. */
+/** Selects one of the superior committees' kits for the month of a theme day. */
 function Kits({ of, item, onChange }: Pick<ProposalProps, 'of' | 'item' | 'onChange'>) {
   const t = useT()
   const kits = of.basis.kits.filter(({ month }) => item.day.startsWith(month))

@@ -1,4 +1,4 @@
-/** A theme-day kit from above: what to read, hear and do, and one touch that plans the theme day with it. */
+/** Shows a superior committee's theme-day kit (reading, audio and task), with a button to plan a theme day from it. */
 import { useEffect, useState } from 'react'
 import { Link, useLocation, useSearch } from 'wouter'
 import { putGathering, segmentKinds } from '#contract/party-life/meetings'
@@ -35,7 +35,10 @@ export function KitPage({ kitId }: { kitId: string }) {
   )
 }
 
-/** The day to propose: as the year is arranged, else the fixed day, else in a few days. */
+/**
+ * Suggests a date: the one from automatic scheduling, else the branch's fixed day, else three days from now if that is in the kit's month,
+ * else that month's last day.
+ */
 function dayFor(of: YearOf, kit: Kit): string {
   const arranged = arrangeYear(of).gatherings.find(({ day, kinds }) => day.startsWith(kit.month) && kinds.includes('THEME_DAY'))
   const fixed = fixedDays(of).find((day) => day.startsWith(kit.month) && day >= of.today)

@@ -1,4 +1,4 @@
-/** A fixed day in one line: 每月5日 19:30 · 活动室. */
+/** Summarises a recurring gathering in one line: 每月5日 19:30 · 活动室. */
 import { seriesDayInWords } from '#rules'
 import { useLocalize, useT } from '../../../shared/i18n.ts'
 import type { Basis } from '../../../shared/party-life/plans/basis.ts'

@@ -1,4 +1,4 @@
-/** The fixed days of the branch and the market days of its town, set once. */
+/** Settings for the branch's recurring gatherings and the town's market days. */
 import { type FormEvent, useState } from 'react'
 import { kindsHeldAt, segmentKinds } from '#contract/party-life/meetings'
 import { getPlanBasis, marketWishes, putMarketDays, putSeries } from '#contract/party-life/plans'
@@ -67,7 +67,7 @@ const nths = ['1', '2', '3', '4', '-1'] as const
 
 const usual = { kinds: ['THEME_DAY' as const], groupId: '', months: allMonths, start: '19:30', minutes: 90, place: '' }
 
-/** A fixed day as the form takes it: how it is found in the month, and each way's own numbers. */
+/** Converts a series to form values: the recurrence type and the parameters for each type. */
 const typedOf = ({ on, ...series }: Omit<Partial<Series>, 'title'> & { title: string }) => ({
   ...usual,
   ...series,

@@ -1,4 +1,4 @@
-/** The branch's year at a glance: every month with what was held, what is planned, what is still missing, and the one touch that arranges it. */
+/** The branch's year plan: held, planned and missing gatherings by month, with a link to automatic scheduling. */
 import { useMemo, useState } from 'react'
 import { Link } from 'wouter'
 import { segmentKinds } from '#contract/party-life/meetings'
@@ -57,7 +57,7 @@ function Months({ of, writes }: { of: YearOf; writes: boolean }) {
   const t = useT()
   const isThisYear = of.year === of.today.slice(0, 4)
   const months = monthsOf(of)
-  // This year begins with what lies ahead; what is over is a line one opens.
+  // For the current year, show the remaining months first and collapse the past ones.
   const ahead = months.filter((month) => !isThisYear || month >= of.today.slice(0, 7))
   const over = months.filter((month) => !ahead.includes(month))
   return (
@@ -90,7 +90,7 @@ function Months({ of, writes }: { of: YearOf; writes: boolean }) {
   )
 }
 
-/** What is still missing this quarter, and the way to arrange it. */
+/** Shows this quarter's unplanned duties, with links to automatic scheduling. */
 function Missing({ of }: { of: YearOf }) {
   const t = useT()
   const { gatherings, additions, served } = useMemo(() => arrangeQuarter(of), [of])

@@ -1,4 +1,4 @@
-/** 个人自评: what I say of myself, sealed as soon as it is sent. */
+/** Self-assessment form (个人自评). The submitted text is stored encrypted. */
 import { useState, type FormEvent } from 'react'
 import { useLocation } from 'wouter'
 import { getMyLife } from '#contract/party-life/anniversaries'
@@ -47,7 +47,7 @@ export function Assessment() {
 interface FormProps {
   year: string
   before: Written
-  /** What is written and not sent stays on this phone, sealed; null once it is sent. */
+  /** Saves the unsent draft, encrypted, on this device. Pass null after sending. */
   keep: (written: Written | null) => void
 }
 

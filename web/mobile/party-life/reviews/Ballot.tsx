@@ -1,4 +1,4 @@
-/** 党员互评: one grade for each of the others, then into the box. What is in the box cannot be taken out and is read by nobody. */
+/** Peer review ballot (党员互评): one grade for each other member. A cast ballot cannot be withdrawn, and no user can read it. */
 import { useState } from 'react'
 import { useLocation } from 'wouter'
 import { getMyLife } from '#contract/party-life/anniversaries'
@@ -36,7 +36,7 @@ export function Ballot() {
 
 type Chosen = Grade | 'ABSTAIN'
 
-/** What was marked and is not in the box yet, by account and year: whoever looks at another page meanwhile finds it again. Only while the app is open. */
+/** Unsent choices by account and year. They are in memory only, so they survive navigation but not an app restart. */
 const marked = new Map<string, Record<string, Chosen>>()
 
 interface PaperProps {

@@ -1,4 +1,4 @@
-/** 政治生日: a quiet card for oneself, with the oath to read again. */
+/** Personal card for the anniversary of joining the party (政治生日), with the text of the oath. */
 import { useState } from 'react'
 import { showDay } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
@@ -6,7 +6,7 @@ import { ReadAloud } from '../../ui/ReadAloud.tsx'
 import { BottomSheet } from '../../ui/Sheet.tsx'
 import type { Life } from './life.ts'
 
-/** @param soon it is in this month */
+/** @param soon true if the anniversary is in the current month */
 export function Birthday({ birthday, soon }: { birthday: NonNullable<Life['birthday']>; soon: boolean }) {
   const t = useT()
   const language = useLanguage()

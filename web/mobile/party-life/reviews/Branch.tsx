@@ -1,4 +1,4 @@
-/** The review of the branch, as the secretary runs it from a phone: one step after the other, each with the button that does it. */
+/** Guides the secretary through the steps of the branch's annual review. */
 import { useState } from 'react'
 import { Link, useSearch } from 'wouter'
 import {
@@ -36,7 +36,7 @@ export function Branch() {
   const organisationId = post?.organisationId ?? ''
   const runs = may(post, 'write:review')
   const { all, year, begun } = useReviewYear(post)
-  // A superior is asked by name of the branch.
+  // Links for a superior committee include the branch ID.
   const of = new URLSearchParams(useSearch()).get('of')
   const request = useOperation(getReview, { params: { organisationId, year } }, { enabled: runs && begun })
   if (!runs) {
@@ -124,7 +124,7 @@ function Preparation({ review }: { review: Review }) {
   const language = useLanguage()
   const { run, busy, problem } = useAction(putPreparation)
   const { organisationId, year } = review
-  // What was just touched shows at once; the answer of the platform follows.
+  // Optimistic state, shown until the server responds.
   const [touched, setTouched] = useState<Partial<Record<Step, boolean>>>({})
 
   function tick(step: Step, done: boolean, note: string) {

@@ -1,4 +1,4 @@
-/** Grade and opinion of each, one at a time. A sealed text opens with a purpose that the member sees. */
+/** Edits the branch's grade and opinion for each member. Opening an encrypted text records a purpose that the member can see. */
 import { useState } from 'react'
 import { getReview, grades, openPapers, putOpinion } from '#contract/party-life/reviews'
 import { useT } from '../../../shared/i18n.ts'

@@ -1,4 +1,7 @@
-/** 谈心谈话 of the branch: what the rule still asks, in words and by name, and the pairs on record. Political birthdays of the month beside it. */
+/**
+ * The branch's one-to-one talks (谈心谈话): those that the rules still require and those recorded. Also lists this month's party
+ * anniversaries.
+ */
 import { useState } from 'react'
 import { getMyLife, getPartyDays } from '#contract/party-life/anniversaries'
 import { listTalks, removeTalk } from '#contract/party-life/talks'

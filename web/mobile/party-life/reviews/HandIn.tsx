@@ -1,4 +1,4 @@
-/** Draws nothing: a ballot that this phone keeps is handed in again when its box was lost, whenever the app is opened or comes up to date. */
+/** Resubmits a stored ballot if its ballot box was lost. Runs at app start and after each sync. Renders nothing. */
 import { useEffect } from 'react'
 import { useSync } from '../../../shared/offline/useSync.ts'
 import { useSession } from '../../../shared/session.tsx'
@@ -9,7 +9,7 @@ export function HandIn() {
   const { reached, asOf } = useSync()
   useEffect(() => {
     if (reached) void handIn(accountId).catch(() => {})
-    // Whenever the phone has come up to date.
+    // `asOf` is a dependency so that this runs after each sync.
     // oxlint-disable-next-line react/exhaustive-deps
   }, [accountId, reached, asOf])
   return null

@@ -1,4 +1,4 @@
-/** 反馈意见书: what the organisation tells me, with every correction beside what stood there before. */
+/** The member's feedback letter (反馈意见书), with the old and new value of each amendment. */
 import { amendedFields, getMyLetter, grades } from '#contract/party-life/reviews'
 import { showDay, showMoment } from '../../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'

@@ -1,4 +1,4 @@
-/** My year: the review step by step, my letters, promises, what I am to put right, whom I talked with, my political birthday. */
+/** The member's year: review progress, feedback letters, pledges, rectifications, talks and party anniversary. */
 import { type ReactNode, useState } from 'react'
 import { Link } from 'wouter'
 import { listMyCases } from '#contract/core/cases'
@@ -48,7 +48,7 @@ function Mine({ life }: { life: Life }) {
   const { review, letters, birthday } = life
   const mine = useOperation(listMyCases, {}).data?.items ?? []
   const kept = (code: string) => mine.filter(({ procedure }) => procedure === code)
-  // First in its month, otherwise at the end.
+  // The anniversary card comes first in its month, and last otherwise.
   const soon = birthday?.day.startsWith(today().slice(0, 7)) ?? false
   return (
     <>
@@ -94,14 +94,14 @@ function Mine({ life }: { life: Life }) {
 
 interface KeptProps {
   title: string
-  /** Said where there is nothing yet. */
+  /** Text for an empty list. */
   none: string
   rows: readonly CaseRow[]
-  /** What else can be done there. */
+  /** Action buttons below the list. */
   children: ReactNode
 }
 
-/** What I promised or am to put right. */
+/** Lists the member's pledges or rectifications. */
 function Kept({ title, none, rows, children }: KeptProps) {
   return (
     <section aria-label={title}>
@@ -112,7 +112,7 @@ function Kept({ title, none, rows, children }: KeptProps) {
   )
 }
 
-/** Four steps, each with its state in words; only what can be done now is a link. */
+/** Shows the status of the four review steps. Only available steps have a link. */
 function Steps({ review }: { review: NonNullable<Life['review']> }) {
   const t = useT()
   const { state, mine, cast, destroyed, assessment } = review

@@ -1,4 +1,4 @@
-/** 谈心谈话: who talked with whom, and on which day. There is no field for what was said. */
+/** Records the participants and date of a one-to-one talk (谈心谈话). By design the content is not recorded. */
 import { useState } from 'react'
 import { putMyTalk, putTalk } from '#contract/party-life/talks'
 import { newId } from '../../../shared/device.ts'
@@ -11,9 +11,9 @@ import { People } from '../../ui/People.tsx'
 import type { Life } from './life.ts'
 
 interface NoteTalkProps {
-  /** Who may have talked. */
+  /** The members to choose from. */
   people: Life['branch']
-  /** Two others of this branch talked; without it somebody talked with me. */
+  /** If set, the talk is between two members of this branch. Otherwise the user is one of the participants. */
   organisationId?: string
   onClose: () => void
 }

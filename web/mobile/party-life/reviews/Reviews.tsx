@@ -1,4 +1,4 @@
-/** 评议与承诺: the pages of the year's review, in one piece that is fetched when it is first opened. */
+/** Routes of the annual review and pledge pages (评议与承诺), lazy-loaded as one chunk. */
 import { Route, Switch } from 'wouter'
 import { Missing } from '../../ui/Missing.tsx'
 import { OrganisationCases } from '../../public-services/services/OrganisationCases.tsx'

@@ -1,6 +1,6 @@
 /**
- * My ballot. It goes into the box without my name; this phone keeps it sealed until the votes are counted, and hands it in again when the box
- * was lost: the platform has no copy of it.
+ * Casts the user's anonymous ballot. The server keeps no backup of the ballot box, so the device stores the ballot, encrypted, until the
+ * count, and resubmits it if the box is lost.
  */
 import type { z } from 'zod'
 import { type BallotRows, boxOfAppraisal, getBox, putBallot, putMyToken } from '#contract/party-life/ballots'
@@ -14,21 +14,21 @@ interface Kept {
   organisationId: string
   year: string
   rows: z.input<typeof BallotRows>
-  /** On the roster. */
+  /** The number of people on the roster. */
   people: number
   asking: Asking
-  /** Undefined until the platform has answered. */
+  /** Undefined until the server has issued it. */
   token?: Token
-  /** The box that the token is for. */
+  /** The ballot box that accepts the token. */
   boxId: string
   handedIn?: true
 }
 
-/** A phone keeps one ballot of a review and one of an appraisal. */
+/** A device stores at most one review ballot and one appraisal ballot for an account. */
 const names = ['ballot', 'appraisal'] as const
 type Name = (typeof names)[number]
 const nameOf = (year: string): Name => (year.endsWith(boxOfAppraisal('')) ? 'appraisal' : 'ballot')
-/** By account, for a browser that keeps nothing: there it is handed in once. */
+/** Fallback for browsers without persistent storage, by account. Such a ballot cannot be resubmitted after a reload. */
 const here = new Map<string, Kept | null>()
 
 async function keep(accountId: string, name: Name, ballot: Kept | null): Promise<void> {
@@ -43,7 +43,10 @@ async function keptBallot(accountId: string, name: Name): Promise<Kept | null> {
 
 type Cast = Pick<Kept, 'organisationId' | 'year' | 'rows' | 'people'> & { accountId: string }
 
-/** Casts my ballot. Once I have my token it will get into the box, now or later. @throws Problem */
+/**
+ * Stores and submits the ballot. After a temporary failure, `handIn` retries it later.
+ * @throws Problem
+ */
 export async function castBallot({ accountId, organisationId, year, rows, people }: Cast): Promise<void> {
   const name = nameOf(year)
   const { boxId, publicKey } = await callAnonymously(getBox, { params: { organisationId, year } })
@@ -56,7 +59,11 @@ export async function castBallot({ accountId, organisationId, year, rows, people
   await handInOne(accountId, name)
 }
 
-/** Hands in what this phone keeps, unless the box has it; later, when the platform is not reached. What was counted is forgotten. @throws Problem */
+/**
+ * Submits stored ballots that are not in the current ballot box. Keeps them after a temporary failure, and deletes them after the count or
+ * a permanent error.
+ * @throws Problem
+ */
 export async function handIn(accountId: string): Promise<void> {
   await Promise.all(names.map((name) => handInOne(accountId, name)))
 }

@@ -1,4 +1,4 @@
-/** What these pages read and name alike. */
+/** Types and queries shared by the review pages. */
 import type { z } from 'zod'
 import type { MyLife } from '#contract/party-life/anniversaries'
 import { listReviews, type Review as ReviewShape } from '#contract/party-life/reviews'
@@ -10,7 +10,7 @@ import { thisYear } from '../../ui/days.ts'
 export type Life = z.output<typeof MyLife>
 export type Review = z.output<typeof ReviewShape>
 
-/** The year a branch is at: that of the review which is not closed yet, often last year's, or this one. */
+/** Returns the year of the branch's open review (often last year), or the current year if none is open. */
 export function useReviewYear(post: Post | null) {
   const all = useOperation(listReviews, { params: { organisationId: post?.organisationId ?? '' } }, { enabled: may(post, 'write:review') })
   const year = all.data?.items.find(({ state }) => state !== 'CLOSED')?.year ?? thisYear()

@@ -2,16 +2,17 @@ import type { grades } from '#contract/party-life/reviews'
 
 export type Grade = (typeof grades)[number]
 
-/** What I say of one of the others. */
+/** The voter's grade for one other member. */
 export interface Line {
   memberId: string
-  /** Null: an abstention. */
+  /** Null means an abstention. */
   grade: Grade | null
 }
 
 /**
- * The grade that stands on my own line. Nobody rates themselves; but who gave all others one grade would be the only one who lacks a vote of it in the
- * tallies. So the own line repeats the grade that one gave most often: a rare one, given once, would come back to its giver alone.
+ * Returns the grade for the voter's own line: the grade that they gave most often.
+ * Voters do not rate themselves, but an empty line would reveal them. A voter who gave all others the same grade would be the only member
+ * missing that vote in the tallies. Repeating a rare grade would also reveal them, because it would appear in their own tally.
  */
 export function gradeForOneself(others: readonly Line[]): Grade | null {
   const times = (grade: Grade | null) => others.filter((line) => line.grade === grade).length
@@ -19,7 +20,7 @@ export function gradeForOneself(others: readonly Line[]): Grade | null {
   return most?.grade ?? null
 }
 
-/** The ballot as it is handed in: every member is on it, oneself too. */
+/** Builds the ballot rows, including the voter's own line. Abstentions have no row. */
 export const ballotOf = (others: readonly Line[], self: string): { memberId: string; grade: Grade }[] =>
   [...others, { memberId: self, grade: gradeForOneself(others) }].flatMap(({ memberId, grade }) =>
     grade === null ? [] : [{ memberId, grade }],

@@ -1,4 +1,7 @@
-/** A sealed ballot as whoever stands between phone and box sees it. Seen to fail: a branch of 500 could not vote, its ballots were longer than the box takes. */
+/**
+ * Checks that an encrypted ballot's length reveals nothing to an observer, and that the ballot of a 500-member branch fits the API's size
+ * limit.
+ */
 import { exportJWK, generateKeyPair } from 'jose'
 import { expect, test } from 'vitest'
 import { putBallot } from '#contract/party-life/ballots'
@@ -8,7 +11,7 @@ import { sealBallot } from './secrecy.ts'
 
 const people = Array.from({ length: 500 }, (_, n) => `00000000-0000-4000-8000-${String(n).padStart(12, '0')}`)
 
-test('every ballot of a branch has one length, also of the largest, whatever is on it', async () => {
+test('encrypted ballots of a 500-member branch have the same valid length for every choice', async () => {
   const { publicKey } = await generateKeyPair('ECDH-ES', { extractable: true })
   const { x = '', y = '' } = await exportJWK(publicKey)
   const [self = '', ...others] = people

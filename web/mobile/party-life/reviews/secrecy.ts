@@ -1,4 +1,4 @@
-/** What makes a ballot nobody's: a token that the platform cannot recognise. */
+/** Ballot anonymity: blinded (POPRF) tokens that the server cannot link to a voter, and ballot encryption. */
 import { ristretto255_oprf } from '@noble/curves/ed25519.js'
 import { CompactEncrypt, importJWK } from 'jose'
 import { decode, encode } from 'jose/base64url'
@@ -10,7 +10,7 @@ interface Review {
   year: string
 }
 
-/** What the phone keeps to itself until the platform has answered; all base64url. */
+/** The state of a token request, kept on the device until the server responds. All values are base64url. */
 export interface Asking {
   input: string
   blind: string
@@ -23,25 +23,31 @@ export interface Token {
   output: string
 }
 
-/** Half of the output proves enough. */
+/** Half of the POPRF output is enough to prove a token. */
 const outputBytes = 32
 
 const of = (review: Review) => ristretto255_oprf.poprf(new TextEncoder().encode(aboutReview(review)))
 
-/** Begins to ask for a token; `blinded` is all the platform gets to see. @param publicKey the one that everybody is given */
+/**
+ * Creates a token request. The server sees only `blinded`.
+ * @param publicKey the ballot box's key, which is the same for all voters
+ */
 export function askForToken(review: Review, publicKey: string): Asking {
   const input = crypto.getRandomValues(new Uint8Array(32))
   const { blind, blinded, tweakedKey } = of(review).blind(input, decode(publicKey))
   return { input: encode(input), blind: encode(blind), blinded: encode(blinded), tweakedKey: encode(tweakedKey) }
 }
 
-/** Asks again with the same question, of a box that took the place of a lost one and has a key of its own. */
+/** Adapts an existing token request to the key of a replacement ballot box. */
 export const askAgain = (review: Review, asking: Asking, publicKey: string): Asking => ({
   ...asking,
   tweakedKey: encode(of(review).blind(decode(asking.input), decode(publicKey)).tweakedKey),
 })
 
-/** Makes the token of what the platform answered; undefined when it used another key for this phone than for all others. */
+/**
+ * Builds the token from the server's response. Returns undefined if the proof fails, which means that the server used a different key for
+ * this voter.
+ */
 export function tokenOf(
   review: Review,
   { input, blind, blinded, tweakedKey }: Asking,
@@ -56,10 +62,13 @@ export function tokenOf(
   }
 }
 
-/** Characters of the longest line, with its comma. */
+/** Length of the longest JSON row, including its comma. */
 const lineLength = 82
 
-/** Seals a ballot to the box. @param people on the roster: whoever abstains sends as much as the others */
+/**
+ * Encrypts a ballot to the ballot box's key.
+ * @param people roster size, used to pad the ballot so that abstentions do not change its length
+ */
 export async function sealBallot(rows: z.input<typeof BallotRows>, people: number, sealTo: { x: string; y: string }): Promise<string> {
   const text = JSON.stringify(rows).padEnd(people * lineLength + 1)
   return new CompactEncrypt(new TextEncoder().encode(text))

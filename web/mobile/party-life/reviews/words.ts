@@ -4,10 +4,10 @@ import type { useT } from '../../../shared/i18n.ts'
 export type Grade = (typeof grades)[number]
 type Words = ReturnType<typeof useT>
 
-/** The four grades, to choose from. */
+/** Returns the four grades as select options. */
 export const gradeOptions = (t: Words) => grades.map((value) => ({ value, name: t(grades.words[value]) }))
 
-/** A corrected grade in words; any other text as it is. */
+/** Translates a grade code. Returns any other text unchanged. */
 export function gradeOrText(t: Words, text: string): string {
   const grade = grades.find((one) => one === text)
   return grade === undefined ? text : t(grades.words[grade])

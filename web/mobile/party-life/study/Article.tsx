@@ -1,4 +1,4 @@
-/** An article: large or small as one likes, read aloud by the voice of the phone. */
+/** Shows an article with adjustable text size and a read-aloud button. */
 import { useState } from 'react'
 import { saveLocal, loadLocal } from '../../../shared/device.ts'
 import { useT } from '../../../shared/i18n.ts'
@@ -34,7 +34,7 @@ export function Article({ part }: { part: Pick<Part, 'text' | 'title'> }) {
       />
       <div className="article-text">
         {paragraphs.map((line, n) =>
-          // Paragraphs of one text never change their places.
+          // Index keys are safe because paragraphs are never reordered.
           // oxlint-disable-next-line react/no-array-index-key
           line.startsWith('## ') ? <h3 key={n}>{line.slice(3)}</h3> : <p key={n}>{line}</p>,
         )}

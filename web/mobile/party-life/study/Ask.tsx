@@ -1,4 +1,4 @@
-/** A question to the branch, for members; answered by its secretary or recorder. */
+/** Form for a member's question to the branch. The secretary or recorder answers it. */
 import { useState } from 'react'
 import { Link } from 'wouter'
 import { askQuestion } from '#contract/party-life/study'
@@ -23,7 +23,7 @@ export function Ask({ packId }: { packId: string | null }) {
     try {
       await asking.run({ params: { organisationId, questionId }, body: { packId, text } })
     } catch {
-      return // Shown above the button.
+      return // The error is shown above the button.
     }
     setText('')
     setQuestionId(newId())

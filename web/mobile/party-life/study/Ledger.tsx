@@ -1,4 +1,7 @@
-/** 学习台账: my collective study of a year, computed from confirmed gatherings, with what is still missing in words. */
+/**
+ * Study ledger (学习台账): the member's collective study hours for a year, calculated from confirmed gatherings, and the hours still
+ * required.
+ */
 import { useState } from 'react'
 import { Link } from 'wouter'
 import { getMyLedger, getMyLedgerPaper, studyForms } from '#contract/party-life/study'
@@ -72,7 +75,7 @@ export function Ledger() {
   )
 }
 
-/** The ledger on A4, made by the platform and saved on the phone. */
+/** Downloads the ledger as an A4 PDF. */
 function Paper({ year }: { year: string }) {
   const t = useT()
   const { take, taking, problem } = useFile(

@@ -1,4 +1,4 @@
-/** My note on a pack: on this phone only, saved as it is written. */
+/** The user's private note on a study pack. Saved while typing, on this device only. */
 import { useEffect, useState } from 'react'
 import { useT } from '../../../shared/i18n.ts'
 import { useSession } from '../../../shared/session.tsx'

@@ -1,4 +1,4 @@
-/** One pack in the list: what it is, how large, whether it is on this phone, and the one thing to do with it. */
+/** Card for a study pack: description, size, download state and actions. */
 import { useState } from 'react'
 import { Link } from 'wouter'
 import type { z } from 'zod'
@@ -20,7 +20,7 @@ interface PackCardProps {
   pack: PackRow
   kept: boolean
   waits: boolean
-  /** On its own page the pack is not named again. */
+  /** Hides the title and the open button, for use on the pack's own page. */
   alone?: boolean
   onChange: () => void
   onDrop: () => void
@@ -43,7 +43,7 @@ export function PackCard({ pack, kept, waits, alone = false, onChange, onDrop }:
     await keepPack(me.accountId, await call(getPack, { params: { packId: pack.id } }), true)
     onChange()
   }
-  // Words weigh nothing. Files on Wi-Fi at once; on paid data, and where the phone does not tell, the owner decides once.
+  // Start at once for text-only packs and on Wi-Fi. On metered or unknown connections ask first, except when resuming on an unknown one.
   const isText = pack.kinds.every((kind) => kind === 'ARTICLE')
   const agreed = download !== undefined && isFree() === undefined
   const begin = () => (isText || agreed || isFree() === true ? fetchNow() : setAsking(true))

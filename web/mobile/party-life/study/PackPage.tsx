@@ -1,4 +1,4 @@
-/** One pack: read, heard or seen from this phone; an article also without keeping it. Nobody is told that it was opened. */
+/** Shows a study pack. Media plays from the device; articles need no download. Opening a pack is not tracked. */
 import { type ReactNode, useEffect, useState } from 'react'
 import { getPack, partKinds } from '#contract/party-life/study'
 import { useT } from '../../../shared/i18n.ts'
@@ -51,7 +51,7 @@ export function PackPage({ packId }: { packId: string }) {
   )
 }
 
-/** A file of the pack, once it is on this phone. */
+/** Shows a pack's file once it is downloaded. */
 function Filed({ pack, part, kept }: { pack: Pack; part: Part; kept: boolean }) {
   const t = useT()
   const { me } = useSession()

@@ -1,4 +1,4 @@
-/** Plays a sound without looking: few targets, each as wide as a thumb and more, in a fixed order; the button in the middle is the largest. */
+/** Audio player for use without looking: a few large buttons in a fixed order. Play/pause is the largest. */
 import { useRef, useState } from 'react'
 import { useT } from '../../../shared/i18n.ts'
 import { showClock } from './words.ts'

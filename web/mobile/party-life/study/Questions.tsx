@@ -1,4 +1,4 @@
-/** Questions: mine with their answers, and for secretary and recorder those of the branch, to be answered. */
+/** Members see their own questions and the answers. Secretaries and recorders see the branch's questions and answer them. */
 import type { z } from 'zod'
 import { answerQuestion, listMyQuestions, listQuestions, type Question as QuestionShape } from '#contract/party-life/study'
 import { showMoment } from '../../../shared/dates.ts'
@@ -73,7 +73,7 @@ function Answer({ questionId, organisationId }: { questionId: string; organisati
     <form
       onSubmit={(event) => {
         event.preventDefault()
-        // Shown beside the button.
+        // The error is shown beside the button.
         answering.run({ params: { organisationId, questionId }, body: answers.value }).catch(() => {})
       }}
     >

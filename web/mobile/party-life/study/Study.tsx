@@ -1,4 +1,4 @@
-/** 学习: what I learned together with others this year, the packs on this phone, and those offered to my organisation. */
+/** Study page (学习): this year's collective study hours, downloaded packs, and packs available to the user's organisation. */
 import { useEffect } from 'react'
 import { Link } from 'wouter'
 import { listPacks } from '#contract/party-life/study'
@@ -61,7 +61,7 @@ export function Study() {
   )
 }
 
-/** What has expired or was withdrawn leaves the phone at the next contact. */
+/** Deletes downloaded packs that the server no longer lists, because they expired or were withdrawn. */
 function useForgetWithdrawn(
   asked: { items: PackRow[]; next: string | null } | undefined,
   packs: ReturnType<typeof useShelf>['packs'],

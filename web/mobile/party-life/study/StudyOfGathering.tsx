@@ -1,4 +1,7 @@
-/** What is studied at a gathering: shown to everybody, arranged by secretary and recorder, counted when the gathering is confirmed. */
+/**
+ * A gathering's study plan. All participants see it, and the secretary or recorder edits it. The minutes count once the gathering is
+ * confirmed.
+ */
 import { useState } from 'react'
 import type { z } from 'zod'
 import { Link } from 'wouter'

@@ -1,4 +1,4 @@
-/** Study as one plain fact: hours together this year, and the way to the packs or to the ledger. */
+/** List row with this year's collective study hours. Links to the packs or the ledger. */
 import { Link } from 'wouter'
 import { getMyLedger } from '#contract/party-life/study'
 import { useT } from '../../../shared/i18n.ts'

@@ -1,11 +1,11 @@
 /**
- * Downloads of study packs. One pack after another, each file from where it stopped; what has arrived is written down piece by piece.
+ * Resumable downloads of study packs. Files are fetched one at a time and stored in chunks.
  *
- * FETCHING  bytes arrive; `received` grows.
- * CUT       the network went away; goes on by itself when it is back, or by a tap.
- * PAUSED    stopped by its owner; goes on by a tap.
- * FAILED    refused by the platform, or there is no room: the sentence says why.
- * KEPT      everything is here and is what the publisher sent.
+ * - FETCHING: in progress; `received` grows.
+ * - CUT: the connection was lost. Resumes when it is back, or on a tap.
+ * - PAUSED: stopped by the user. Resumes on a tap.
+ * - FAILED: rejected by the server, corrupt, or out of storage. `said` holds the error message.
+ * - KEPT: complete, and the checksums match.
  */
 import { getPack, getPartFile } from '#contract/party-life/study'
 import { addressOf, call, callerNow, Problem } from '../../../shared/client.ts'
@@ -20,7 +20,7 @@ export interface Download {
   said: string
 }
 
-/** Written down at least this often, so that little is fetched twice. */
+/** Store data after this many bytes, so that an interruption loses little. */
 const pieceBytes = 128 * 1024
 
 const listeners = new Set<() => void>()
@@ -42,14 +42,14 @@ function tell(packId: string, change: Partial<Download>): void {
 
 const filesOf = (pack: Pack) => pack.parts.filter(({ fileId }) => fileId !== null)
 
-/** How many bytes of the files of this pack are here, and how many there are. */
+/** Returns the downloaded and total bytes of a pack's files. */
 async function bytesOf(accountId: string, pack: Pack): Promise<Pick<Download, 'received' | 'total'>> {
   const files = filesOf(pack)
   const here = await Promise.all(files.map((part) => bytesHere(accountId, pack.id, part)))
   return { received: here.reduce((sum, bytes) => sum + bytes, 0), total: files.reduce((sum, { bytes }) => sum + bytes, 0) }
 }
 
-/** Everything of this pack that is here already; undefined when something is missing. */
+/** Returns a pack's download state. On first use, derives it from the stored chunks. */
 export async function lookAt(accountId: string, pack: Pack): Promise<Download> {
   const running = downloads.get(pack.id)
   if (running !== undefined) return running
@@ -70,7 +70,7 @@ export function pause(packId: string): void {
   tell(packId, { state: 'PAUSED' })
 }
 
-/** Fetches what is missing of a pack. A second call while it runs does nothing. */
+/** Downloads the missing parts of a pack. Does nothing if its download is already running. */
 export async function fetchPack(accountId: string, packId: string): Promise<void> {
   if (stops.has(packId)) return
   const stop = new AbortController()
@@ -108,7 +108,7 @@ async function fetchFiles(accountId: string, pack: Pack, signal: AbortSignal): P
         tell(pack.id, { received })
       })
     }
-    // Ended early without saying so: what is here is good, the rest is fetched when it goes on.
+    // The stream ended early without an error. Keep the chunks and resume later.
     if ((await bytesHere(accountId, pack.id, part)) < part.bytes) throw new Problem('OFFLINE', 0, '')
     const file = await fileOf(accountId, pack.id, part)
     if (file === undefined || !(await isSound(file, part.sha256))) {
@@ -130,10 +130,10 @@ async function fetchFile(
     headers: { ...callerNow(), ...(from === 0 ? {} : { range: `bytes=${from}-`, 'if-range': `"${part.sha256}"` }) },
     signal,
   })
-  // Whatever refuses it is asked once more through the client, which knows how to say why.
+  // Repeat the request through the API client, which throws a proper error message.
   if (!answer.ok) await call(getPack, { params: { packId } }, signal)
   if (!answer.ok || answer.body === null) throw new Problem('OFFLINE', answer.status, '')
-  // Given whole although a part was asked for: it has changed, so what is here is of no use.
+  // A full response to a range request means that the file has changed, so discard the stored chunks.
   let at = answer.status === 206 ? from : 0
   if (at === 0 && from > 0) {
     await dropPieces(accountId, packId, part)

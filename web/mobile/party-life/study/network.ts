@@ -1,4 +1,4 @@
-/** What this phone says of its network, where it says anything (Network Information API). */
+/** The parts of the Network Information API that this file uses. Not every browser has it. */
 
 interface Connection extends EventTarget {
   type?: string
@@ -7,7 +7,7 @@ interface Connection extends EventTarget {
 
 const connection = (): Connection | undefined => (navigator as { connection?: Connection }).connection
 
-/** On Wi-Fi or a cable: true · on paid data: false · the browser does not tell: undefined. */
+/** Returns true on Wi-Fi or Ethernet, false on mobile data or in data-saver mode, and undefined if unknown. */
 export function isFree(): boolean | undefined {
   const found = connection()
   if (found?.saveData === true) return false
@@ -15,7 +15,10 @@ export function isFree(): boolean | undefined {
   return found.type === 'wifi' || found.type === 'ethernet'
 }
 
-/** Calls `listener` when the network changes or comes back. @returns stops it */
+/**
+ * Calls `listener` when the connection changes or returns.
+ * @returns an unsubscribe function
+ */
 export function onNetwork(listener: () => void): () => void {
   const found = connection()
   found?.addEventListener('change', listener)
@@ -26,7 +29,7 @@ export function onNetwork(listener: () => void): () => void {
   }
 }
 
-/** Is there room for so many bytes? True where the browser does not tell. */
+/** Returns true if the storage quota allows this many more bytes, or if the quota is unknown. */
 export async function hasRoom(bytes: number): Promise<boolean> {
   const { quota, usage = 0 } = (await navigator.storage?.estimate?.()) ?? {}
   return quota === undefined || quota - usage > bytes

@@ -1,7 +1,6 @@
 /**
- * Study packs kept on this phone, with private notes, in a database of their own. Files come in pieces, so that a download that was cut, or
- * a phone that was switched off, goes on where it stopped. Packs and notes stand under the account that kept them; nobody is told what is
- * kept here, opened or read.
+ * A separate IndexedDB database for downloaded study packs and private notes, keyed by account. Files are stored in chunks, so downloads
+ * resume after a lost connection or a restart. The app never reports which packs are stored, opened or read.
  */
 import { type DBSchema, type IDBPDatabase, openDB } from 'idb'
 import type { z } from 'zod'
@@ -13,7 +12,7 @@ export type Part = Pack['parts'][number]
 export interface KeptPack {
   accountId: string
   pack: Pack
-  /** Waits for Wi-Fi. */
+  /** True if the download waits for Wi-Fi. */
   waits: boolean
 }
 
@@ -21,7 +20,7 @@ interface Piece {
   accountId: string
   packId: string
   partId: string
-  /** Which content it is a piece of; one of another content is thrown away. */
+  /** Hash of the complete file. Chunks of another version are discarded. */
   sha256: string
   from: number
   bytes: Blob
@@ -55,7 +54,7 @@ export async function keepPack(accountId: string, pack: Pack, waits: boolean): P
   await (await shelf()).put('pack', { accountId, packId: pack.id, pack, waits })
 }
 
-/** Deletes the pack and all that was fetched of it; the note stays, it is the person's own. */
+/** Deletes a pack and its downloaded files, but keeps the user's note. */
 export async function dropPack(accountId: string, packId: string): Promise<void> {
   const work = (await shelf()).transaction(['pack', 'piece'], 'readwrite')
   await work.objectStore('pack').delete([accountId, packId])
@@ -63,7 +62,7 @@ export async function dropPack(accountId: string, packId: string): Promise<void>
   await work.done
 }
 
-/** Bytes of this part that are here, from its beginning without a gap. Pieces of another content are thrown away. */
+/** Counts the contiguous stored bytes from the start of a part. Deletes chunks of another version. */
 export async function bytesHere(accountId: string, packId: string, part: Part): Promise<number> {
   const pieces = await listPieces(accountId, packId, part)
   return pieces.reduce((sum, { bytes }) => sum + bytes.size, 0)
@@ -90,7 +89,7 @@ export async function addPiece(accountId: string, packId: string, { id, sha256 }
   await (await shelf()).put('piece', { accountId, packId, partId: id, sha256, from, bytes })
 }
 
-/** The whole file, or undefined while a piece of it is missing. */
+/** Assembles the file, or returns undefined if a chunk is missing. */
 export async function fileOf(accountId: string, packId: string, part: Part): Promise<Blob | undefined> {
   const pieces = await listPieces(accountId, packId, part)
   const file = new Blob(
@@ -100,7 +99,7 @@ export async function fileOf(accountId: string, packId: string, part: Part): Pro
   return file.size === part.bytes ? file : undefined
 }
 
-/** Is it what the publisher sent? A browser that cannot tell believes it. */
+/** Verifies the file's SHA-256. Returns true if the browser has no Web Crypto. */
 export async function isSound(file: Blob, sha256: string): Promise<boolean> {
   if (!('subtle' in crypto)) return true
   const digest = new Uint8Array(await crypto.subtle.digest('SHA-256', await file.arrayBuffer()))

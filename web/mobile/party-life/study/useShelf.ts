@@ -1,14 +1,14 @@
-/** The packs on this phone and what is happening to them, for the pages. */
+/** Hooks for stored study packs and their downloads. */
 import { useCallback, useEffect, useState, useSyncExternalStore } from 'react'
 import { useSession } from '../../../shared/session.tsx'
 import { type Download, downloadOf, fetchPack, forget, lookAt, subscribe } from './downloads.ts'
 import { isFree, onNetwork } from './network.ts'
 import { dropPack, type KeptPack, listKept } from './store.ts'
 
-/** What is happening to one pack; undefined when nothing of it is here. */
+/** Returns a pack's download state, or undefined if no download has started. */
 export const useDownload = (packId: string): Download | undefined => useSyncExternalStore(subscribe, () => downloadOf(packId))
 
-/** Fetches what waits for Wi-Fi, and what was cut unless going on would cost money. */
+/** Starts downloads that waited for Wi-Fi, and resumes interrupted ones unless the connection is metered. */
 async function goOn(accountId: string): Promise<void> {
   for (const { pack, waits } of await listKept(accountId)) {
     const cut = downloadOf(pack.id)?.state === 'CUT' && isFree() !== false
@@ -16,7 +16,7 @@ async function goOn(accountId: string): Promise<void> {
   }
 }
 
-/** Kept packs of this account; read again when a download begins or ends. */
+/** Returns this account's stored packs. Call `again` to reload them when a download starts or ends. */
 export function useShelf(): { packs: KeptPack[] | undefined; again: () => void; drop: (packId: string) => Promise<void> } {
   const { me } = useSession()
   const { accountId } = me

@@ -1,4 +1,4 @@
-/** 日历订阅: my gatherings, or those of my branch, in the calendar the phone already has. The address is shown once and can be revoked. */
+/** Calendar subscriptions (日历订阅) for the user's or the branch's gatherings. A feed URL is shown only once and can be revoked. */
 import { useState } from 'react'
 import type { z } from 'zod'
 import { type Feed, listFeeds, putFeed, revokeFeed } from '#contract/portal/papers'
@@ -15,7 +15,7 @@ import { Field } from '../../ui/Field.tsx'
 import { Page } from '../../ui/Page.tsx'
 import { ErrorMessage } from '../../ui/Wrong.tsx'
 
-/** 32 random bytes as base64url. Made here, so that nobody but this phone and the calendar ever holds them. */
+/** Returns 32 random bytes as base64url. Generated on the device, so that only it and the calendar app keep the secret. */
 const newSecret = (): string => toBase64url(crypto.getRandomValues(new Uint8Array(32)))
 
 export function Calendar() {
@@ -69,7 +69,7 @@ function Making({ onMade }: { onMade: (url: string) => void }) {
   )
 }
 
-/** The address, this once. */
+/** Shows the new feed's URL, which cannot be displayed again later. */
 function Made({ url, onDone }: { url: string; onDone: () => void }) {
   const t = useT()
   const [said, setSaid] = useState('')

@@ -1,4 +1,4 @@
-/** Papers of a gathering on the phone: handed to another app (a chat, a printer), or kept where the phone cannot do that. */
+/** Shares a gathering's PDF documents with another app (chat, printer), or downloads them if the device cannot share. */
 import { getPaper, paperKinds } from '#contract/portal/papers'
 import { callForFile } from '../../../shared/client.ts'
 import { useT } from '../../../shared/i18n.ts'

@@ -1,4 +1,4 @@
-/** Where two people wrote different things without seeing each other: both values, and the recorder decides. */
+/** Lists fields that two users changed concurrently. The recorder sees both values and chooses one. */
 import type { z } from 'zod'
 import { attendanceStates } from '#contract/party-life/meetings'
 import { type Conflict as ConflictShape, listConflicts, settleConflict } from '#contract/portal/sync'
@@ -57,7 +57,7 @@ function Decide({ conflict }: { conflict: Conflict }) {
 const moment = /^\d{4}-\d\d-\d\dT\d\d:\d\d/
 const isState = (value: unknown): value is (typeof attendanceStates)[number] => (attendanceStates as readonly unknown[]).includes(value)
 
-/** A value as people read it: a text, a time, a word about who was there, or a list of lines. */
+/** Displays a conflicting value: text, timestamp, attendance state or a list of these. */
 function Value({ value, language }: { value: unknown; language: Language }) {
   const t = useT()
   const lines = (Array.isArray(value) ? value : [value]).map((each: unknown): string => {

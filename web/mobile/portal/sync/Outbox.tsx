@@ -1,4 +1,4 @@
-/** What this phone keeps: what waits to be sent, what became of what was sent, how old everything is and how much there is. */
+/** Sync status page: queued offline commands, their results, and the age and size of the offline cache. */
 import { useState } from 'react'
 import { Link } from 'wouter'
 import { outcomes } from '#contract/portal/sync'
@@ -18,7 +18,7 @@ import { holdsWords, pageOf } from './kinds.ts'
 import { showAsOf } from './SyncStatusBar.tsx'
 import { wordsIn } from './wordsIn.ts'
 
-/** A clock that is off by more than this is told about. */
+/** Warn if the device clock is off by more than this. */
 const wrongClockMilliseconds = 60_000
 const monthsKept = 13
 
@@ -74,7 +74,7 @@ export function Outbox() {
   )
 }
 
-/** One act in words, with the time of this phone. */
+/** Describes a queued command, with its time by the device clock. */
 function Line({ act }: { act: Waiting }) {
   const t = useT()
   const language = useLanguage()
@@ -88,7 +88,7 @@ function Line({ act }: { act: Waiting }) {
   )
 }
 
-/** What became of an act that was not simply done. What somebody wrote stays until it is sent again or given up. */
+/** Shows the result of a command that needs the user's attention. Rejected input is kept until the user resends or discards it. */
 function Became({ told: { act, receipt } }: { told: Told }) {
   const t = useT()
   const [leaving, setLeaving] = useState(false)
@@ -144,7 +144,7 @@ function Became({ told: { act, receipt } }: { told: Told }) {
   )
 }
 
-/** Why, once: at the fields where they are named, in one sentence otherwise. */
+/** Shows the field errors if there are any, otherwise the overall message. */
 function Why({ receipt: { problem, said } }: { receipt: Told['receipt'] }) {
   const localize = useLocalize()
   const title = problem === null ? said : problem.title
@@ -152,7 +152,7 @@ function Why({ receipt: { problem, said } }: { receipt: Told['receipt'] }) {
   return title === null ? null : <p>{localize(title)}</p>
 }
 
-/** 2 天, 3 小时, 20 分钟: by how much the clock is off, in the largest unit that is whole. */
+/** Formats a clock offset in the largest unit that fits: 2 天, 3 小时, 20 分钟. */
 function spanOf(offsetMs: number, language: Language): string {
   const minutes = Math.abs(offsetMs) / 60_000
   const [unit, length] = minutes >= 1440 ? (['day', 1440] as const) : minutes >= 60 ? (['hour', 60] as const) : (['minute', 1] as const)
@@ -160,7 +160,7 @@ function spanOf(offsetMs: number, language: Language): string {
   return shown.format(Math.round(minutes / length))
 }
 
-/** How old, how much, how far back, and whether the clock is right. */
+/** Shows the offline cache's age, size and date range, and any clock or storage warning. */
 function Kept() {
   const t = useT()
   const language = useLanguage()

@@ -1,4 +1,4 @@
-/** The line at the top that always tells the truth: what waits to be sent, how old the data is. Nothing while all is well. */
+/** Status bar at the top of the app: queued commands, data age and warnings. Hidden when online with nothing to report. */
 import { Link } from 'wouter'
 import { dayOf, showMoment, showTime } from '../../../shared/dates.ts'
 import { type Language, useLanguage, useT } from '../../../shared/i18n.ts'
@@ -6,7 +6,7 @@ import { useKeeping, useSync } from '../../../shared/offline/useSync.ts'
 
 type Words = ReturnType<typeof useT>
 
-/** 今天 08:12, or the whole day. */
+/** Formats a time today as 今天 08:12, and other times with the full date. */
 export function showAsOf(moment: string, language: Language, t: Words): string {
   return dayOf(new Date(moment)) === dayOf(new Date())
     ? t('mobile.sync.today', { time: showTime(moment, language) })

@@ -1,4 +1,4 @@
-/** An act in words: “点名：3 人”, “请假”, “会议记录（主题党日：修水渠）”. */
+/** Describes an offline command for the user: “点名：3 人”, “请假”, “会议记录（主题党日：修水渠）”. */
 import { dynamicKey, type useT } from '../../../shared/i18n.ts'
 import type { Waiting } from '../../../shared/offline/exchange.ts'
 import { gatheringOf } from '../../../shared/offline/offline.ts'

@@ -1,7 +1,4 @@
-/**
- * Whatever a phone can write down has a name and a page on which it is done again.
- * Was: a refused act was a card with “understood” on it, without its name, and what had been written was gone.
- */
+/** Every offline command needs a label and a page for retrying it. Otherwise the user's input is lost when the command is rejected. */
 import { describe, expect, test } from 'vitest'
 import { operations } from '#contract'
 import zh from '../../../shared/i18n/zh/mobile.json'
@@ -10,7 +7,7 @@ import { features } from '../../features.ts'
 import { covers, holdsWords, pageOf } from './kinds.ts'
 import { wordsIn } from './wordsIn.ts'
 
-/** Done at a desk, which has no outbox. */
+/** Console operations, which do not use the outbox. */
 const atADesk = ['floating.putRegistration', 'floating.takeStep']
 const kinds = operations.filter(({ id, offline }) => offline === true && covers({ id }) && !atADesk.includes(id)).map(({ id }) => id)
 
@@ -25,8 +22,8 @@ const act = (operation: string, body: object = { procedure: ':code' }): Waiting 
   offsetMs: null,
 })
 
-describe('an act that was refused', () => {
-  test.each(kinds)('%s has a name and leads to its page', (kind) => {
+describe('a rejected offline command', () => {
+  test.each(kinds)('%s has a label and links to an existing page', (kind) => {
     expect(zh.sync.act).toHaveProperty(kind.split('.')[1] ?? '')
     const [page = ''] = pageOf(act(kind)).replace('/o/g', '/:organisationId/:gatheringId').split('?')
     const paths = features.flatMap(({ pages }) => pages.map(({ path }) => path.replace(/\?$/, '')))
@@ -34,7 +31,7 @@ describe('an act that was refused', () => {
     expect(isPage, page).toBe(true)
   })
 
-  test('whose operation takes words gives them back', () => {
+  test("restores the user's input if its operation has text fields", () => {
     const takesWords = operations.filter(
       ({ id, body }) => kinds.includes(id) && /"(text|note|minutes|title|brought)"/.test(JSON.stringify(shapeOf(body))),
     )
@@ -42,12 +39,12 @@ describe('an act that was refused', () => {
     expect(takesWords.map(({ id }) => id).filter((id) => !holdsWords(act(id)))).toEqual([])
   })
 
-  test('a new plan is planned again, a known one is changed', () => {
+  test('links to the create form for a new plan and to the edit form for an existing one', () => {
     expect(pageOf(act('meetings.putGathering'))).toBe('/meetings/plan?again=g')
     expect(pageOf(act('meetings.putGathering', { version: 3 }))).toBe('/meetings/o/g/edit')
   })
 
-  test('shows what was written and nothing else', () => {
+  test('shows only the text that the user typed', () => {
     const agenda = [{ id: '01990000-0000-7000-8000-000000000001', title: '修水渠', note: '' }]
     expect(wordsIn({ agenda, mode: 'ONSITE', outOn: '2026-12-20', at: '2026-12-20T11:30:00Z', minutes: '先修上段' })).toEqual([
       '修水渠',
@@ -56,5 +53,5 @@ describe('an act that was refused', () => {
   })
 })
 
-/** The names of the fields of a body. */
+/** Returns the field names of a body schema. */
 const shapeOf = (body: unknown): string[] => Object.keys((body as { shape?: object } | undefined)?.shape ?? {})

@@ -1,10 +1,10 @@
-/** Every kind of act this phone can write down: where it is done, and so where what was refused is put right and sent again. */
+/** Maps each offline command to the page where the user can correct and resend it after a rejection. */
 import type { Waiting } from '../../../shared/offline/exchange.ts'
 
 interface Kind {
-  /** The page on which it is done. */
+  /** Returns the path of the page that creates this command. */
   page: (act: Waiting) => string
-  /** It holds what somebody wrote or marked: refused, that stands in the form again. */
+  /** True if the command holds user input, which is restored to the form after a rejection. */
   form?: true
 }
 
@@ -55,15 +55,17 @@ export type Verb = Operation extends `${string}.${infer Last}` ? Last : never
 export const isKind = (operation: string): operation is Operation => operation in kinds
 const kindOf = ({ operation }: Pick<Waiting, 'operation'>): Kind | undefined => (isKind(operation) ? kinds[operation] : undefined)
 
-/** A counter writes these down, since it has numbers and receipts for them; on the phone they need a network. */
+/**
+ * Only a service counter can queue these, because it has reserved case numbers and prints receipts. The mobile app sends them online only.
+ */
 const ofCounter = new Set(['cases.openCase', 'cases.takeStep'])
 export const covers = ({ id }: { id: string }): boolean => !ofCounter.has(id)
 
-/** A plan nobody has on record yet. */
+/** True if the plan has never been saved on the server. */
 const isNew = ({ body }: Waiting) => (body as { version?: number }).version === undefined
 
-/** The page on which an act is done, or done again. */
+/** Returns the path of the page that creates or retries a command. */
 export const pageOf = (act: Waiting): string => kindOf(act)?.page(act) ?? '/sync'
 
-/** Does it hold what somebody wrote, so that it has to stand in its form again when it is refused? */
+/** Returns true if a command holds user input that must be restored after a rejection. */
 export const holdsWords = (act: Pick<Waiting, 'operation'>): boolean => kindOf(act)?.form === true

@@ -1,21 +1,24 @@
-/** A form that was refused stands again as it was sent, with what is wrong with it. */
+/** Gives a form the values and error of its rejected offline command. */
 import type { BodyIn, Operation, ParamsOf } from '#contract/operation'
 import { Problem } from '../../../shared/client.ts'
 import { useLanguage } from '../../../shared/i18n.ts'
 import { useSync } from '../../../shared/offline/useSync.ts'
 
 export interface Refused<O> {
-  /** Of the act. */
+  /** The command's ID. */
   id: string
-  /** Sent again under the same ids it is the same thing, and the refusal is forgotten. */
+  /** Resending with the same IDs replaces the command and clears the rejection. */
   params: ParamsOf<O>
   body: BodyIn<O>
-  /** What the person had seen before they wrote it. */
+  /** The data that the user saw before editing. */
   base: unknown
   problem: Problem
 }
 
-/** What of this kind was refused last and neither sent again nor given up. @param where the params that name the form */
+/**
+ * Returns the latest rejected command of this operation that the user has not resent or discarded.
+ * @param where the path parameters that identify the form
+ */
 export function useRefused<O extends Operation>(operation: O, where: Partial<ParamsOf<O>> = {}): Refused<O> | undefined {
   const language = useLanguage()
   const { told } = useSync()

@@ -1,4 +1,4 @@
-/** What a person wrote in what was sent, line by line: no ids, no days, no names of choices. */
+/** Extracts the text that the user typed from a request body. Skips IDs, numbers, dates and enum values. */
 export function wordsIn(body: unknown): string[] {
   if (typeof body === 'string') return body.trim() === '' || isCode.test(body) ? [] : [body]
   return typeof body === 'object' && body !== null ? Object.values(body).flatMap(wordsIn) : []

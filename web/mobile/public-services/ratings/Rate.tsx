@@ -1,4 +1,4 @@
-/** 好差评 on the phone: by the link of a text message, without an account, and under one's own case. One tap and a button are enough. */
+/** Service rating (好差评), from an SMS link without sign-in or below the user's own case. Only the rating level is required. */
 import { useState } from 'react'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
 import { getMyRating, getRating, isBad, putMyRating, putRating, ratingLevels, ratingReasons } from '#contract/public-services/ratings'
@@ -37,7 +37,7 @@ export function RateByLink({ caseId }: { caseId: string }) {
   )
 }
 
-/** Under a case that has ended. Without a network nothing stands here. */
+/** Rating section below the user's closed case. Empty when offline. */
 export function RateOwn({ caseId }: { caseId: string }) {
   const t = useT()
   const [isWanted, setWanted] = useState(false)
@@ -108,7 +108,7 @@ function Form({ rating: { words, until, offices, canRing }, send }: StandsProps)
           value={level}
           options={ratingLevels.map((value) => ({ value, name: t(ratingLevels.words[value]) }))}
           onChange={(next) => {
-            // What was praised is not what is faulted.
+            // Clear the reasons when the rating changes between good and bad.
             if (isBad(next) !== bad) setReasons([])
             setLevel(next)
           }}

@@ -1,4 +1,4 @@
-/** My report: who has it until when, before and after, and my last word. */
+/** Tracking page for the user's report: handling unit, deadline, before and after photos, and the reporter's feedback. */
 import { useEffect, useState } from 'react'
 import { useLocation } from 'wouter'
 import { numberInParts } from '#contract/core/cases'
@@ -37,7 +37,7 @@ type Word = BodyIn<typeof answerReport>
 export const useFollowed = ({ id, secret }: Token, options: { enabled?: boolean }) =>
   useOperation(followReport, { params: { tokenId: id }, secret }, options)
 
-/** What the phone knows of a report without asking. */
+/** Copies the report's current status into its token, for display without a request. */
 export const asItStands = (token: Token, { id, category, stateWords, steps }: Report): Token => ({
   ...token,
   caseId: id,
@@ -58,7 +58,7 @@ function Further() {
   )
 }
 
-/** @param title keys of its words */
+/** Page with a single status message. `title` and `text` are translation keys. */
 export function Said({ title, text }: { title: TranslationKey; text: TranslationKey }) {
   const t = useT()
   return (
@@ -85,7 +85,7 @@ export function Followed({ token }: { token: Token }) {
   }, [gone, token, refetch])
   useEffect(() => {
     if (report === undefined) return
-    // Kept here, the secret leaves the address.
+    // The secret is stored on the device, so remove it from the URL.
     if (window.location.hash !== '') window.history.replaceState(null, '', window.location.pathname)
     void put({ ...asItStands(token, report), read: report.line.length, ended: !report.isOpen })
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- once for each answer
@@ -221,7 +221,7 @@ function LastWord({ token: { id, secret }, step, onClose }: { token: Token; step
   )
 }
 
-/** The link that opens it elsewhere, and the ways to be rid of it. */
+/** Shows the report's secret link, with actions to replace the link, remove it from this device, or withdraw the report. */
 function Keeping({ token, report, onForget }: { token: Token; report: Report; onForget: (outcome?: string) => void }) {
   const t = useT()
   const [asking, setAsking] = useState<'withdraw' | 'forget'>()

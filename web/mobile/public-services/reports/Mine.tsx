@@ -1,4 +1,4 @@
-/** What this phone has reported, as a list; and on 今天, what of it is news or waits for its owner. */
+/** Lists the reports stored on this device, and shows the active ones on the home page (今天). */
 import { useEffect } from 'react'
 import { Link } from 'wouter'
 import { listPublicReports } from '#contract/public-services/reports'
@@ -14,7 +14,7 @@ import { asItStands, useFollowed } from './Followed.tsx'
 import { useJobs } from './jobs.ts'
 import { put, type Token, usePocket, usualPlace } from './reportStore.ts'
 
-/** @param today only what is not over and read */
+/** @param today hides closed reports whose outcome the user has read */
 export function Mine({ today = false }: { today?: boolean }) {
   const t = useT()
   const things = (usePocket().things ?? [])
@@ -62,7 +62,7 @@ function Sent({ token }: { token: Token }) {
   return (
     <>
       <span>
-        {/* Others look at a phone too. */}
+        {/* Hide that this is a complaint about a person, because other people may see the screen. */}
         {category === aboutPerson ? t('reports.title') : nameOf(category)}
         <small>
           {[showDay(token.at, language), category !== aboutPerson && t(report?.stateWords ?? token.stands ?? 'reports.sent')]
@@ -75,7 +75,10 @@ function Sent({ token }: { token: Token }) {
   )
 }
 
-/** The platform does not know who watches a neighbourhood: the phone asks, and compares with the newest it has shown. */
+/**
+ * Reports section of the home page. The server does not know who watches a neighbourhood, so the device finds new reports by comparing with
+ * the IDs it has seen.
+ */
 export function Today({ officeId }: { officeId?: string | undefined }) {
   useJobs(officeId)
   const t = useT()

@@ -1,4 +1,4 @@
-/** 身边: what I have reported, what others have in my neighbourhood and what became of it, its topics and projects, and who looks after its grids. */
+/** Nearby page (身边): the user's reports, and the neighbourhood's public reports, topics, projects and grid workers. */
 import { useEffect, useState } from 'react'
 import { useLocation, useSearch } from 'wouter'
 import type { z } from 'zod'
@@ -23,7 +23,7 @@ import { Mine } from './Mine.tsx'
 import { type Draft, keepPlace, newSecret, put, reporterOf, timelessId, tokenOf, usePocket, usualPlace } from './reportStore.ts'
 import { Where } from './Where.tsx'
 
-/** @param back absent where it is a tab */
+/** @param back target of the back button; omitted when the page is a tab */
 export function Near({ back }: { back?: string }) {
   const t = useT()
   const asked = new URLSearchParams(useSearch())
@@ -53,7 +53,7 @@ export function Near({ back }: { back?: string }) {
   )
 }
 
-/** What the community discusses and builds, the newest first. */
+/** Lists the community's topics and projects, newest first. */
 function Together({ area }: { area: string }) {
   const t = useT()
   const localize = useLocalize()
@@ -130,7 +130,11 @@ function Neighbourhood({ area }: { area: string }) {
   )
 }
 
-/** @param insteadOf a draft that need not be sent if this is the same @param from where that one is */
+/**
+ * Card for a public report, with a button to join it.
+ * @param insteadOf the user's draft, which is not sent if they join this report
+ * @param from the draft's location, used to show the distance
+ */
 export function PublicCard({
   report,
   insteadOf,

@@ -1,4 +1,4 @@
-/** For whoever does the work: what waits for my unit, and “done” with a photo at the same place, also without a signal. */
+/** Pages for field workers: reports assigned to their unit, and a form to finish one with a photo from the site. Works offline. */
 import { useQueryClient } from '@tanstack/react-query'
 import { useEffect } from 'react'
 import { Link, useSearch } from 'wouter'
@@ -77,7 +77,7 @@ function One(params: { organisationId: string; caseId: string }) {
   const request = useOperation(getReport, { params })
   const job = usePocket().things?.find((thing): thing is Job => thing.id === jobId(caseId))
   const report = request.data ?? job?.report
-  // The list lies on the phone.
+  // The list is cached on the device, so it is a fallback when offline.
   const listed = useJobs(organisationId).data?.items.find(({ id }) => id === caseId)
   const row = report?.row ?? listed
   const fix = usePocket().things?.find((thing): thing is Fix => thing.id === caseId)
@@ -132,7 +132,9 @@ function One(params: { organisationId: string; caseId: string }) {
   )
 }
 
-/** Farther than this, a photo is probably of something else. The phone says so; where it was taken is never sent. */
+/**
+ * Warn if a photo was taken further than this from the report's location. The check runs on the device; the photo's location is never sent.
+ */
 const nearMetres = 200
 
 function Fixing({

@@ -1,4 +1,4 @@
-/** Taking photos, and painting over whoever and whatever should not be seen in them. */
+/** Takes or selects photos, and lets the user paint over people or details that must stay hidden. */
 import { useMutation } from '@tanstack/react-query'
 import { type ChangeEvent, type PointerEvent, useEffect, useRef, useState } from 'react'
 import { mostPhotos } from '#contract/public-services/reports'
@@ -15,7 +15,7 @@ interface PhotosProps {
   onChange: (photos: Shot[]) => void
 }
 
-/** For `ref`: shows what lies on this phone. */
+/** Returns a `ref` callback that loads a local blob into an image or audio element. */
 export const showing = (blob: Blob) => (element: HTMLImageElement | HTMLAudioElement | null) => {
   if (element === null || element.src !== '') return
   element.src = URL.createObjectURL(blob)
@@ -27,12 +27,12 @@ export function Photos({ photos, onChange }: PhotosProps) {
   const [covering, setCovering] = useState<Shot>()
   const [wrong, setWrong] = useState<string>()
 
-  // People go on typing while a large photo is read.
+  // Track the latest props, because the user keeps typing while a large photo is processed.
   const now = useRef({ photos, onChange })
   useEffect(() => {
     now.current = { photos, onChange }
   })
-  // As work, so that whoever would send waits for it (`useSending`).
+  // Run as a mutation, so that submit buttons wait for it (`useSending`).
   const { mutate: add, isPending: busy } = useMutation({ mutationFn: read })
   function chosen({ target }: ChangeEvent<HTMLInputElement>) {
     add([...(target.files ?? [])])
@@ -102,7 +102,7 @@ export function Photos({ photos, onChange }: PhotosProps) {
   )
 }
 
-/** Solid paint, since a blur can be undone. However the sheet is closed, what was painted stays. */
+/** Redaction editor. Uses solid paint because a blur can be reversed. Closing the sheet in any way keeps the changes. */
 function Brush({ shot, onDone }: { shot: Shot; onDone: (covered: Shot) => void }) {
   const t = useT()
   const canvas = useRef<HTMLCanvasElement>(null)

@@ -1,4 +1,4 @@
-/** 随手拍: a photo, and send. Everything else on the page is proposed or can be left out, and all of it is kept from the first touch. */
+/** Report form (随手拍). A photo is enough; other fields are suggested or optional. Every change is saved as a draft. */
 import { useEffect, useState } from 'react'
 import { Redirect, useLocation } from 'wouter'
 import { getSurroundings } from '#contract/public-services/reports'
@@ -25,7 +25,7 @@ import { Photos, showing } from './Photos.tsx'
 import { type Draft, drop, keepPlace, newSecret, newThing, put, timelessId, tokenOf, usePocket, usualPlace } from './reportStore.ts'
 import { Where } from './Where.tsx'
 
-/** One address for a report, from its draft to its answer. A link from elsewhere brings the secret after `#`. */
+/** Shows a report at the same URL from draft to result. A shared link carries the secret after `#`. */
 export function Snap({ id }: { id: string | undefined }) {
   const { things, fleeting } = usePocket()
   const [fresh] = useState((): Draft => ({
@@ -60,7 +60,7 @@ interface PartProps {
   change: (part: Partial<Draft>) => void
 }
 
-/** What was chosen; else what a photo says, by the grid around it; else the place of last time. */
+/** Resolves the report's area: the user's choice, else the grid at a photo's location, else the last area used. */
 function usePlace({ photos, spot: tapped, place: chosen }: Draft) {
   const t = useT()
   const spot = tapped === undefined ? photos.find((shot) => shot.spot)?.spot : (tapped ?? undefined)
@@ -71,7 +71,7 @@ function usePlace({ photos, spot: tapped, place: chosen }: Draft) {
   return { place, spot, around, where: located.error?.of('body.spot') ?? noted }
 }
 
-/** A clerk has come from the console. */
+/** True if a clerk opened this page from the console to report for a resident. */
 const isForOther = () => window.location.search === '?helped'
 
 function Writing({ draft }: { draft: Draft }) {
@@ -85,7 +85,7 @@ function Writing({ draft }: { draft: Draft }) {
   const [isAsked, setAsked] = useState(false)
   const isReading = useSending()
   const proposal = propose(what, around?.before, around?.ended)
-  // Blame beside a thing that is broken is still about the thing.
+  // Text that blames a person but also matches a problem category is classified by that category.
   const proposed = mayBeAboutPerson(what) && propose(what).category === other ? aboutPerson : proposal.category
   const category = isAboutPerson(what) ? aboutPerson : (draft.category ?? proposed)
   const isLike = (one: { category: string }) => one.category === category || (category === other && what === '')
@@ -239,7 +239,7 @@ function Voice({ draft, change, onRecording }: PartProps & { onRecording: (is: b
   )
 }
 
-/** @param confidence absent once somebody has chosen */
+/** @param confidence of the suggested category; undefined once the user has chosen one */
 function Category({
   value,
   ended,
@@ -278,7 +278,7 @@ function Signature({ draft, change }: PartProps) {
       <div className="stack">
         <Fields
           asks={{
-            // A real name must not become the pseudonym that offices read.
+            // Clear the name on change, so that a real name does not become the pseudonym that offices can read.
             signed: {
               type: 'one of',
               spread: true,

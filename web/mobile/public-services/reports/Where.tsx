@@ -1,4 +1,4 @@
-/** Which village or community: by its name, or tapped level by level. */
+/** Selects a village or community, by name search or by browsing the area levels. */
 import { type ComponentProps, useState } from 'react'
 import { useT } from '../../../shared/i18n.ts'
 import { AreaGrid } from '../../../shared/directory/maps/AreaGrid.tsx'

@@ -1,4 +1,4 @@
-/** What a worker needs on the spot is fetched while there is a signal: the story of each job, and its photos. */
+/** Prefetches the timeline and photos of assigned reports, so that field workers have them offline. */
 import { useEffect } from 'react'
 import { getCaseFile } from '#contract/core/caseDocuments'
 import { getReport, listReports } from '#contract/public-services/dispatch'
@@ -10,7 +10,10 @@ const mostKept = 20
 
 export const jobId = (caseId: string): string => `job ${caseId}`
 
-/** What waits for this office, the first due first. @param organisationId absent for whoever works at none */
+/**
+ * Loads and caches the reports that wait for an office, earliest deadline first.
+ * @param organisationId omitted if the user works at no office
+ */
 export function useJobs(organisationId = '') {
   const request = useOperation(listReports, { params: { organisationId } }, { enabled: organisationId !== '' })
   const { things } = usePocket()
@@ -30,7 +33,7 @@ export function useJobs(organisationId = '') {
         await put({ ...newThing(jobId(caseId)), kind: 'job', report, files })
       }
     }
-    // Without a signal, what is here stays.
+    // When offline, keep the cached reports.
     fetchAll().catch(() => {})
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- once for each list
   }, [rows])

@@ -1,10 +1,13 @@
-/** A photo is drawn anew on the phone: upright, small, and without anything that the camera wrote into it. The original goes nowhere. */
+/** Re-encodes photos on the device: upright, scaled down and without metadata. The original is never uploaded. */
 import { isSpot, type Spot } from '#procedures'
 import { type Shot, timelessId } from './reportStore.ts'
 
 const longestEdge = 1600
 
-/** @throws Error when this browser cannot read it */
+/**
+ * Draws the image on the canvas, scaled down if necessary.
+ * @throws Error if the browser cannot decode it
+ */
 export async function draw(file: Blob, canvas: HTMLCanvasElement): Promise<void> {
   const image = new Image()
   image.src = URL.createObjectURL(file)
@@ -14,7 +17,7 @@ export async function draw(file: Blob, canvas: HTMLCanvasElement): Promise<void>
   canvas.height = Math.ceil(image.naturalHeight * scale)
   const pen = canvas.getContext('2d')
   if (pen === null) throw new Error('no canvas')
-  // What is transparent would turn black.
+  // Use a white background, because JPEG turns transparent pixels black.
   pen.fillStyle = '#fff'
   pen.fillRect(0, 0, canvas.width, canvas.height)
   pen.drawImage(image, 0, 0, canvas.width, canvas.height)
@@ -25,7 +28,10 @@ export const shotOf = (canvas: HTMLCanvasElement): Promise<Shot> =>
     canvas.toBlob((blob) => (blob === null ? reject(new Error('no picture')) : resolve({ id: timelessId(), blob })), 'image/jpeg', 0.8)
   })
 
-/** Where the camera says it stood, to a hundred metres: a photo from a window must not tell whose it is. A camera that does not know writes zeros. */
+/**
+ * Reads the EXIF location, rounded to about 100 m so that it cannot identify the reporter's home. Cameras write zeros if the location is
+ * unknown.
+ */
 async function spotIn(file: Blob): Promise<Spot | undefined> {
   const { load } = await import('exifreader')
   const { gps } = load(await file.arrayBuffer(), { expanded: true })
@@ -33,7 +39,10 @@ async function spotIn(file: Blob): Promise<Spot | undefined> {
   return isSpot(spot) && spot[0] !== 0 ? spot : undefined
 }
 
-/** @throws Error when this browser cannot read it */
+/**
+ * Re-encodes a photo and reads its approximate location.
+ * @throws Error if the browser cannot decode it
+ */
 export async function take(file: Blob): Promise<Shot> {
   const canvas = document.createElement('canvas')
   await draw(file, canvas)

@@ -1,6 +1,6 @@
 /**
- * What this phone keeps of reports: drafts, what waits for a network, and the tokens of what has arrived. It belongs to no account, so it is not the outbox
- * of one. Each thing has its ids from the start: sent twice, it is there once.
+ * Local store for reports: drafts, queued submissions and the tokens of sent reports. It works without an account, so it is separate from
+ * the account's outbox. Items get their IDs on creation, which makes retries idempotent.
  */
 import { type DBSchema, type IDBPDatabase, openDB } from 'idb'
 import { useSyncExternalStore } from 'react'
@@ -22,18 +22,18 @@ import type { Place } from '../../party-life/floating/AreaSearch.tsx'
 export interface Shot {
   id: string
   blob: Blob
-  /** Where it was taken, if it said so. */
+  /** The location from the photo's metadata, if any. */
   spot?: Spot | undefined
 }
 
 interface Held {
   id: string
-  /** Who was signed in when it was made: nobody else is shown it. Only this phone knows. */
+  /** The account that was signed in at creation, if any. The item is hidden from other users. Never sent to the server. */
   owner: string | null
   at: string
-  /** It is to be sent; otherwise somebody is still writing. */
+  /** True if queued for sending; false while it is being edited. */
   waits: boolean
-  /** Why it came back. */
+  /** The error message, if it was rejected. */
   refused?: string | undefined
 }
 
@@ -44,10 +44,10 @@ export interface Draft extends Held {
   voice?: Shot | undefined
   what: string
   category?: string | undefined
-  /** As they were chosen; null: not the one that is proposed. */
+  /** The user's choices. Null means that the user cleared the suggestion. */
   place?: Place | null | undefined
   spot?: Spot | null | undefined
-  /** What was typed to find the place, which cannot be done without a network. */
+  /** The area search text, kept so that the search can run once the device is online. */
   sought?: string | undefined
   address: string
   signed: 'anonymous' | 'pseudonym' | 'name'
@@ -58,12 +58,12 @@ export interface Draft extends Held {
 
 export const workSteps = ['fix', 'tell', 'postpone', 'notOurs', 'doubt'] as const
 
-/** A worker's word on a report. Its id is that of the case. */
+/** A field worker's update to a report. Its ID is the case ID. */
 export interface Fix extends Held {
   kind: 'fix'
   entryId: string
   step: (typeof workSteps)[number]
-  /** Whose it is, if not theirs; by when, if not now. */
+  /** `to` is the responsible unit for `notOurs`. `until` is the new date for `postpone`. */
   to: string
   until: string
   postId: string
@@ -77,19 +77,19 @@ export interface Token extends Held {
   kind: 'token'
   secret: string
   category: string
-  /** How many steps its holder has read. */
+  /** The number of timeline entries that the user has read. */
   read: number
   caseId?: string
-  /** A new secret of which it is not known whether it has arrived. */
+  /** A replacement secret that the server has not confirmed yet. */
   next?: string | undefined
   ended?: boolean
-  /** As it was read last: where it stands, and whether it waits for its holder. */
+  /** The last known status (`stands`), and whether the report waits for the user (`yours`). */
   stands?: LocalizedText
   yours?: boolean
   helped?: boolean
 }
 
-/** A report that waits for its owner's unit, with its files. */
+/** A cached report that is assigned to the user's unit, with its files. */
 export interface Job extends Held {
   kind: 'job'
   report: ReturnsOf<typeof getReport>
@@ -101,7 +101,7 @@ type Thing = Draft | Fix | Token | Job
 export const newThing = (id: string): Held => ({ id, owner: loadLocal('account'), at: new Date().toISOString(), waits: false })
 const isMine = ({ owner }: Held) => owner === null || owner === loadLocal('account')
 
-/** Says nothing of when it was made. */
+/** Generates an ID with a zero timestamp, so that it does not reveal its creation time. */
 export const timelessId = (): string => `00000000-0000${newId().slice(13)}`
 export const newSecret = (): string => Array.from(crypto.getRandomValues(new Uint8Array(26)), (byte) => (byte % 32).toString(32)).join('')
 
@@ -113,7 +113,7 @@ interface Schema extends DBSchema {
 
 let last: Promise<unknown> = Promise.resolve()
 
-/** One after the other, each with a connection of its own: a phone short of memory closes those that lie open. */
+/** Runs database operations in sequence. Each opens its own connection, because phones close idle ones when memory is low. */
 function inStore(work: (database: IDBPDatabase<Schema>) => Promise<unknown>): Promise<unknown> {
   last = last
     .then(async () => {
@@ -126,7 +126,7 @@ function inStore(work: (database: IDBPDatabase<Schema>) => Promise<unknown>): Pr
   return last
 }
 
-/** `fleeting`: the browser keeps nothing, so it is gone with the page. */
+/** `fleeting` is true if storage is unavailable, so items are lost when the page closes. */
 let pocket: { things: readonly Thing[] | undefined; fleeting: boolean } = { things: undefined, fleeting: false }
 const listeners = new Set<() => void>()
 
@@ -140,7 +140,7 @@ function subscribe(listener: () => void): () => void {
   return () => listeners.delete(listener)
 }
 
-/** `things` is undefined until they have been read. */
+/** Returns the items that the current user may see. `things` is undefined until they have loaded. */
 export function usePocket(): typeof pocket {
   const { things, fleeting } = useSyncExternalStore(subscribe, () => pocket)
   return { things: things?.filter(isMine), fleeting }
@@ -149,7 +149,7 @@ export function usePocket(): typeof pocket {
 const replace = (id: string, by?: Thing) =>
   show({ things: [...(pocket.things ?? []).filter((thing) => thing.id !== id), ...(by ? [by] : [])] })
 
-/** What another tab has sent meanwhile stays: its token is neither written over nor dropped as a draft. */
+/** Saves or deletes an item. If another tab has already sent the draft, its token is neither overwritten nor deleted. */
 function write(id: string, by?: Thing): Promise<unknown> {
   const { kind } = by ?? pocket.things?.find((thing) => thing.id === id) ?? {}
   replace(id, by)
@@ -170,7 +170,7 @@ export async function put(thing: Thing): Promise<void> {
 
 export const drop = (id: string): Promise<unknown> => write(id)
 
-/** A request that hangs is given up, and tried again later. */
+/** Aborts a request after three minutes, so that it can be retried later. */
 function patience(): AbortSignal {
   const giving = new AbortController()
   setTimeout(() => giving.abort(), 180_000)
@@ -179,7 +179,10 @@ function patience(): AbortSignal {
 
 const arrived = new Set<string>()
 
-/** Files travel only when the platform says that it lacks them, so nothing is sent again for an answer that was lost. @throws Problem */
+/**
+ * Calls `send`, and uploads files only if the server reports them missing. A retry after a lost response therefore uploads nothing.
+ * @throws Problem
+ */
 export async function withFiles(shots: readonly Shot[], send: (fileIds: string[]) => Promise<unknown>): Promise<void> {
   const fileIds = shots.map(({ id }) => id)
   try {
@@ -197,7 +200,7 @@ export async function withFiles(shots: readonly Shot[], send: (fileIds: string[]
 
 export const reporterOf = ({ signed, name, phone }: Draft) => ({ name: signed === 'name' ? name : '', phone })
 
-/** The one village or township that is called so; of several, nobody but its owner can choose. */
+/** Returns the area if exactly one matches. With several matches, the user must choose. */
 async function findPlace(q = ''): Promise<Pick<Place, 'code'> | undefined> {
   if (q.trim() === '') return undefined
   const { items } = await call(searchAreas, { query: { q: q.trim(), within: findRegion()?.served?.code, limit: 2 } }, patience())
@@ -251,7 +254,7 @@ const isFinal = ({ status, code }: Problem) =>
 
 const onItsWay = new Set<string>()
 
-/** What is refused comes back with the reason and holds up nothing else; what did not get through is tried again. */
+/** Sends all queued items. A rejected item becomes a draft with the error and does not block the others. Temporary failures are retried. */
 async function sendAll(): Promise<void> {
   for (const { id } of pocket.things ?? []) {
     const thing = pocket.things?.find((each) => each.id === id)
@@ -270,13 +273,13 @@ async function sendAll(): Promise<void> {
 void inStore(async (database) => {
   const things = await database.getAll('thing')
   show({ things })
-  // What an office was given does not outlast signing out.
+  // Delete an office's cached reports once the user has signed out.
   for (const thing of things) if (thing.kind === 'job' && !isMine(thing)) void drop(thing.id)
 }).then(sendAll)
 ofAccount.add(() => show({}))
 window.addEventListener('online', () => void sendAll())
 setInterval(() => void sendAll(), 20_000)
 
-/** The village or community that was chosen last. */
+/** Returns the last selected village or community. */
 export const usualPlace = (): Place | undefined => (JSON.parse(loadLocal('neighbourhood') ?? 'null') as Place | null) ?? undefined
 export const keepPlace = (place: Place): void => saveLocal('neighbourhood', JSON.stringify(place))

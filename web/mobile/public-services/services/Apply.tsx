@@ -1,4 +1,4 @@
-/** Applying for something. What was answered stays on this phone until it has been sent; what came back stands in the form again. */
+/** Application form for a procedure. The draft stays on the device until it is sent. A rejected application prefills the form again. */
 import { useState } from 'react'
 import { Redirect, useLocation, useSearch } from 'wouter'
 import { openCase, openMyCase } from '#contract/core/cases'
@@ -29,12 +29,12 @@ interface Draft {
   answers: Answers
 }
 
-/** What was sent from here last: whoever goes back finds it, and not an empty form. */
+/** The path of the last submitted case for each draft, so that going back shows the case instead of an empty form. */
 const sent = new Map<string, string>()
 
 export const draftName = (code: string): string => `case.${code}`
 
-/** The page from which it was begun, if that has answered a question already. */
+/** The page that started this application, with the values that it supplies. */
 interface From {
   href: string
   name: string
@@ -47,7 +47,7 @@ export function Apply({ code, from }: { code: string; from?: From }) {
   const about = search.get('about')
   const applied = useApplied(code, !search.has('of'))
   const request = useOperation(getProcedure, { params: { code }, query: {} })
-  // What it is about was read a moment ago: nobody looks for it again.
+  // Prefill the published item that the user came from, so that they need not search for it.
   const shown = useOperation(getShown, { params: { caseId: about ?? '' } }, { enabled: about !== null })
   if (request.data?.code === 'election') return <Electing guide={request.data} />
   if (request.data !== undefined && applied !== undefined && (about === null || shown.data !== undefined || shown.error))
@@ -85,12 +85,12 @@ function Applying({ guide, about, from, applied }: ApplyingProps) {
   const { told } = useSync()
   const [, navigate] = useLocation()
   const search = useSearch()
-  // An organisation writes down something of its own, or for a member without a phone; everything else people ask for themselves.
+  // Set if an organisation opens the case, for itself or for a member without a phone. Undefined if users apply for themselves.
   const of = guide.own === null || new URLSearchParams(search).has('of') ? (post?.organisationId ?? '') : undefined
   const [own, there] = [useAction(openMyCase), useAction(openCase)]
   const opening = of === undefined ? own : there
   const isApplied = guide.own !== null
-  // A township reports for itself, and those above it say where it has happened.
+  // A township reports for its own area. Higher levels must select the area.
   const hasPlace = guide.of === 'place' && (isApplied || post?.organisationKind !== 'SERVICE_CENTRE')
   const name = draftName([guide.code, of, about?.id].filter(Boolean).join('.'))
   const { area, situations, number } = answeredIn(new URLSearchParams(search), guide.forms[guide.opens]?.['situations']?.options)
@@ -108,7 +108,7 @@ function Applying({ guide, about, from, applied }: ApplyingProps) {
     const fresh = { ...usual, ...again, caseId: newId() }
     const begun = draftOf(me.accountId, name) as Draft | null
     if (begun !== null && new URLSearchParams(search).has('q')) return begun
-    // What was answered in the guide a moment ago is newer than what was begun before.
+    // Choices just made in the guide override an older draft.
     const { place, answers, caseId } = begun ?? fresh
     return {
       caseId,

@@ -1,4 +1,4 @@
-/** One case, one's own or of the organisation one acts for: who has it now, until when, what happened, and what may be done. */
+/** Detail page of the user's or their organisation's case: current handler, deadline, history and available steps. */
 import { lazy, Suspense, useState } from 'react'
 import { Link, Redirect, useLocation, useSearch } from 'wouter'
 import type { CaseShown } from '../../../shared/core/cases/said.ts'
@@ -19,7 +19,7 @@ import { CaseStands } from './CaseStands.tsx'
 import { StepForm } from './StepForm.tsx'
 import { useCase } from './useCase.ts'
 
-// Without a network it may not be there, and is of no use.
+// The chunk may fail to load offline. Rating needs a connection anyway, so render nothing.
 const RateOwn = lazy(() =>
   import('../ratings/Rate.tsx').then(
     ({ RateOwn: part }) => ({ default: part }),
@@ -52,7 +52,7 @@ function Opened({ caseId, of }: { caseId: string; of: string | null }) {
   const { asked } = shown
   const refused = useSync().told.find(({ act, receipt }) => receipt.outcome === 'REFUSED' && act.params['caseId'] === caseId)
   const whole = asked.data
-  // What cannot be sent again is looked at and put away with everything else that waits on this phone.
+  // If the rejected step can no longer be taken, link to the outbox page, where the user can review and discard it.
   const isOpen =
     whole === undefined ||
     whole.number === '' ||
@@ -93,10 +93,10 @@ function Opened({ caseId, of }: { caseId: string; of: string | null }) {
   if (whole?.procedure === 'admission') return <Redirect to={`/admissions/${caseId}?of=${of}`} replace />
   const atOnce = {
     ...shown,
-    // What goes wrong is said beside the button.
+    // The error is shown beside the button.
     take: (one: string) => void shown.take(newId(), { step: one, answers: {}, seen: whole?.entries.length ?? 0 }).catch(() => {}),
   }
-  // The step is gone while somebody was writing: others have taken it.
+  // Text from the user's draft for a step that another user has taken in the meantime.
   const unsent =
     step === null ? [] : Object.values((draftOf(me.accountId, draft) as Answers | null) ?? {}).filter((one) => typeof one === 'string')
   return (
@@ -161,7 +161,7 @@ interface QuietStepsProps {
   stepAt: (step: string) => string
 }
 
-/** What may be done at any time and nobody waits for. Without a form it is asked once more, since nobody can take it back. */
+/** Buttons for optional steps. A step without a form asks for confirmation, because it cannot be undone. */
 function QuietSteps({ whole, shown, stepAt }: QuietStepsProps) {
   const t = useT()
   const localize = useLocalize()
@@ -171,7 +171,7 @@ function QuietSteps({ whole, shown, stepAt }: QuietStepsProps) {
       await shown.take(newId(), { step, answers: {}, seen: whole.entries.length })
       setSure(undefined)
     } catch {
-      // Said in the sheet.
+      // The error is shown in the dialog.
     }
   }
   return (

@@ -1,4 +1,4 @@
-/** Cases as rows: what each is called, where it stands, until when, and what may be said there at once. */
+/** Lists cases with their title, status, deadline and direct links to available steps. */
 import { Link } from 'wouter'
 import type { listMyCases } from '#contract/core/cases'
 import type { ReturnsOf } from '#contract/operation'
@@ -12,11 +12,11 @@ export type CaseRow = ReturnsOf<typeof listMyCases>['items'][number]
 
 interface CaseRowsProps {
   rows: readonly CaseRow[]
-  /** The organisation in whose name they are looked at; without it they are one's own. */
+  /** The ID of the organisation that the user acts for. Omitted for the user's own cases. */
   of?: string
 }
 
-/** Words that somebody wrote: no day, no name of a choice. */
+/** Returns true for free text, and false for dates and enum values. */
 export const isSubject = (answer: unknown): answer is string => typeof answer === 'string' && !/^[\dA-Z_-]*$/.test(answer)
 
 export function CaseRows({ rows, of }: CaseRowsProps) {

@@ -1,4 +1,4 @@
-/** Where a case stands, in plain words: the same for its owner and for whoever follows it by number. */
+/** Shows a case's status and history. Used both for signed-in users and for tracking by case number. */
 import { listMyCases, numberInParts } from '#contract/core/cases'
 import { lazy, type ReactNode, Suspense } from 'react'
 import { Link, useSearch } from 'wouter'
@@ -29,21 +29,21 @@ const CertificateCard = lazy(async () => ({ default: (await import('./Certificat
 
 interface CaseStandsProps {
   whole: CaseShown
-  /** The questions of its forms, once they are known. */
+  /** The procedure's form definitions; undefined while loading. */
   guide: Guide | undefined
-  /** The address of the form of a step. */
+  /** Returns the path of a step's form. */
   stepAt: (step: string) => string
-  /** The address of a part of one thing in life. */
+  /** Returns the path of one part of a life-event bundle (一件事). */
   partAt: (part: { id: string; number: string }) => string
-  /** Takes a step that asks nothing; where minutes count, one press is enough. */
+  /** Submits a step that has no form with a single tap. Used in time-critical procedures. */
   atOnce?: { take: (step: string) => void; busy: boolean; problem: Problem | null }
-  /** Fetches the paper that an entry gave. */
+  /** Fetches the document that an entry produced. */
   paper: (entryId: string) => Promise<File>
-  /** Fetches a file that somebody sent with an answer. */
+  /** Fetches an attachment. */
   file?: (fileId: string) => Promise<File>
-  /** Of the receipt, where the case is followed by it. */
+  /** The receipt code, if the case was opened with one. */
   secret?: string
-  /** Between where it stands and what happened. */
+  /** Rendered between the status and the history. */
   afterwards?: ReactNode
   children?: ReactNode
 }
@@ -56,7 +56,7 @@ export function CaseStands({ whole, guide, stepAt, partAt, atOnce, paper, file, 
   const papers = useFile(paper)
   const { stateWords, end, waitsFor, agreed, clocks, entries, number, steps, organisationId } = whole
   const mine = waitsFor.some(({ yours }) => yours)
-  // Whoever is further than the slowest reads first where they stand themselves.
+  // With parallel handlers, show the user's own progress instead of the slowest handler's.
   const heading = localize(waitsFor.find(({ yours }) => yours)?.stands ?? stateWords)
   const waits = waitsFor
     .toSorted((a, b) => Number(b.yours) - Number(a.yours))
@@ -70,15 +70,15 @@ export function CaseStands({ whole, guide, stepAt, partAt, atOnce, paper, file, 
         late: late === true ? t('shared.turn.late') : '',
       }
     })
-  // What an office reports for its place nobody has applied for.
+  // A case that an office opens for its own area has no applicant.
   const isApplied = organisationId === null && guide?.own !== null
   const isOwn = !new URLSearchParams(useSearch()).has('of')
   const mayComplain = isOwn && isApplied && number !== '' && guide?.of === 'place' && !guide.voluntary && guide.code !== 'service-complaint'
-  // The bureau reads the case that is complained of while the complaint is open; the secret of a complaint does not open it.
+  // The bureau can read the original case only while the complaint is open. A complaint's receipt code gives no access to it.
   const about = secret === undefined ? complainedOf(whole) : undefined
   const own = useOperation(listMyCases, {}, { enabled: isOwn && about !== undefined }).data?.items
   const readsAbout = isOwn ? own?.some(({ id }) => id === about?.entryId) === true : end === null
-  // Where minutes count, or a member's lot is decided, what it is about is read at a glance.
+  // Show the key facts at the top for time-critical cases and for decisions about a member.
   const ofMember = isAboutMember(whole.procedure)
   const facts =
     guide !== undefined && (agreed || ofMember || (guide.byMinutes && !isApplied)) ? agreedInWords(guide, entries, localize) : []
@@ -99,7 +99,7 @@ export function CaseStands({ whole, guide, stepAt, partAt, atOnce, paper, file, 
           .filter(({ quiet }) => !quiet)
           .map(({ step, words, form }, n) => {
             const className = mine && n === 0 ? 'button wide' : 'button outline wide'
-            // The next step comes to stand in its place: the second tap of a double tap must not take that too.
+            // The next step's button appears in the same position, so ignore the second tap of a double tap.
             return form === null && atOnce !== undefined && guide?.byMinutes === true ? (
               <button
                 key={step}

@@ -1,4 +1,4 @@
-/** The certificate of one's case: whether it is valid, its paper, and a new one for one that was lost. */
+/** Shows a case's certificate and its validity, with buttons to download or reissue it. */
 import { useState } from 'react'
 import { certificateStates, getFollowedCertificate, getMyCertificate, reissueMyCertificate } from '#contract/core/certificates'
 import type { CaseShown } from '../../../shared/core/cases/said.ts'
@@ -14,12 +14,12 @@ import { ErrorMessage } from '../../ui/Wrong.tsx'
 
 interface CertificateCardProps {
   whole: CaseShown
-  /** Of the receipt, where the case is followed by it. */
+  /** The receipt code, if the case was opened with one. */
   secret: string | undefined
   paper: (entryId: string) => Promise<File>
 }
 
-/** Shows nothing without a network, and to an office: the paper stands in the time line too. */
+/** Renders nothing when offline or for office staff. The document is also linked in the case history. */
 export function CertificateCard({ whole: { id: caseId, number, personal, end }, secret, paper }: CertificateCardProps) {
   const t = useT()
   const language = useLanguage()

@@ -1,4 +1,4 @@
-/** Something on record as an answer: what is near first, the rest by its name. */
+/** Field for selecting an existing record. Lists nearby records first and searches the rest by name. */
 import { useState } from 'react'
 import { useRoute } from 'wouter'
 import { listChoices } from '#contract/core/publicCases'
@@ -9,7 +9,7 @@ import { useSession } from '../../../shared/session.tsx'
 import { Finder } from '../../ui/Finder.tsx'
 
 interface EntryChoiceProps {
-  /** The procedure and its question. */
+  /** The procedure code. `field` is the field name. */
   code: string
   field: string
   label: string
@@ -32,7 +32,7 @@ export function EntryChoice({ code, field, label, wrong, value, onChange }: Entr
     { params: { code, field }, query: { ...(q && { q }), ...(caseId && { caseId }) } },
     { keep: true },
   )
-  // Whoever is in no post may be anywhere: nothing is missing before they have typed.
+  // A user without a post has no nearby records, so do not show "no results" before they type.
   const items = post === null && q === '' && request.data?.items.length === 0 ? undefined : request.data?.items
   return (
     <Finder

@@ -1,4 +1,4 @@
-/** Photos and papers as an answer: taken with the camera or chosen, sent at once. */
+/** Attachment field. Photos and files are uploaded as soon as they are taken or selected. */
 import type { Attached } from '#procedures'
 import { useSent } from '../../../shared/core/cases/useSent.ts'
 import { useT } from '../../../shared/i18n.ts'

@@ -1,4 +1,7 @@
-/** 查办件: by the number and the code on the receipt, without an account. A code in the address stands after `#` and never leaves the phone. */
+/**
+ * Case tracking (查办件) by case number and receipt code, without an account. A link carries the code after `#`, so that it is never sent
+ * as part of a URL.
+ */
 import { useState, type FormEvent } from 'react'
 import { useLocation, useSearch } from 'wouter'
 import { getFollowedPaper } from '#contract/core/caseDocuments'
@@ -18,7 +21,7 @@ interface Held {
   secret: string
 }
 
-/** 53253026120123456.K7P29QXM4T */
+/** Parses a URL fragment such as `#53253026120123456.K7P29QXM4T`. */
 function inAddress(): Held | undefined {
   const [, number, secret] = /^#(\d{17})\.([2-9A-Z]{10})$/.exec(window.location.hash) ?? []
   return number === undefined || secret === undefined ? undefined : { number, secret }
@@ -33,7 +36,7 @@ export function Follow() {
   const search = new URLSearchParams(useSearch())
   const [step, part] = [search.get('step'), search.get('part')]
   const taking = useAction(takeFollowedStep)
-  // The secret of one thing in life opens each of its parts.
+  // The receipt code of a life-event bundle also opens each of its parts.
   const [number, secret] = [part ?? held?.number ?? '', held?.secret ?? '']
   const here = part === null ? '/follow' : `/follow?part=${part}`
   const request = useOperation(followCase, { params: { number }, secret }, { enabled: held !== undefined })

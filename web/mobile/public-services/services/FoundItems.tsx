@@ -1,4 +1,4 @@
-/** Items of the catalogue as rows, a page at a time. */
+/** Paged list of service items from the catalogue. */
 import { useEffect, useState } from 'react'
 import type { ReturnsOf } from '#contract/operation'
 import { listItems } from '#contract/public-services/services'
@@ -11,7 +11,7 @@ import './items.css'
 const pageSize = 20
 const pauseMilliseconds = 250
 
-/** An example says so wherever its name stands. */
+/** Returns a function that converts an item to a row. Example items are always labelled as examples. */
 export function useItemRow() {
   const t = useT()
   const localize = useLocalize()
@@ -22,7 +22,7 @@ export function useItemRow() {
   })
 }
 
-/** What is typed, once the thumb has paused: a weak network is not asked at every letter. */
+/** Debounces the search text, to avoid a request for every keystroke on a weak network. */
 function usePaused(typed: string): string {
   const [paused, setPaused] = useState(typed)
   useEffect(() => {
@@ -35,7 +35,7 @@ function usePaused(typed: string): string {
 interface FoundItemsProps {
   typed?: string
   category?: string | undefined
-  /** What the phone has found by itself: it stands first, and is there without a signal. */
+  /** Local search results. They come first and are available offline. */
   before?: readonly { href: string; name: string; note?: string | undefined }[]
 }
 

@@ -1,4 +1,4 @@
-/** How something is done, before somebody begins: for whom, what is asked, who does what, how long it takes. */
+/** Explains a procedure before the user applies: eligibility, required information, steps and time limit. */
 import { Link } from 'wouter'
 import { getProcedure, getProcedurePaper } from '#contract/core/procedures'
 import { isKnown } from '#procedures'

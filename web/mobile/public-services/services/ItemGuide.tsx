@@ -1,6 +1,6 @@
 /**
- * 办事指南 of an item or of one thing in life, for everybody, signed in or not. What somebody answers stands in the address (`situations`, `area`): so a link
- * that is sent shows the same, and the application begins with it.
+ * Service guide (办事指南) for an item or life-event bundle. Needs no sign-in. The user's choices are in the URL (`situations`, `area`), so
+ * a shared link shows the same guide and the application form is prefilled.
  */
 import { useState } from 'react'
 import { Link, useSearchParams } from 'wouter'
@@ -181,7 +181,7 @@ function Points({ title, points }: { title: string; points: readonly (readonly [
   )
 }
 
-/** On paper, or to another app; where the phone has none to offer, the address is copied, and where it cannot copy, shown. */
+/** Print and share buttons. Without a share API it copies the URL, and if that fails it displays the URL. */
 function Away({ title }: { title: string }) {
   const t = useT()
   const [said, setSaid] = useState('')

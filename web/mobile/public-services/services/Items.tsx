@@ -1,4 +1,4 @@
-/** 全部事项: the whole catalogue by its categories, or by a word. For everybody, signed in or not. */
+/** The full service catalogue (全部事项), by category or by search. Needs no sign-in. */
 import { Link, useSearchParams } from 'wouter'
 import { categories } from '#procedures/services'
 import { useT } from '../../../shared/i18n.ts'
@@ -7,7 +7,7 @@ import { FoundItems } from './FoundItems.tsx'
 
 export function Items() {
   const t = useT()
-  // In the address, so that whoever comes back from a guide finds the list again.
+  // Keep the filters in the URL, so that they survive a return from a guide.
   const [address, setAddress] = useSearchParams()
   const typed = address.get('q') ?? ''
   const category = categories.find((each) => each === address.get('category'))

@@ -1,4 +1,4 @@
-/** What an office said last, in full: what is missing, why something was refused, when somebody comes. */
+/** Shows the office's latest reply in full, such as missing documents, a rejection reason or a visit date. */
 import { answersInWords, type CaseShown, formOf, type Guide } from '../../../shared/core/cases/said.ts'
 import { useLocalize } from '../../../shared/i18n.ts'
 

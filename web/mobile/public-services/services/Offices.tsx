@@ -1,4 +1,7 @@
-/** Where and when an item is done, for whoever says where they live. Asked for by itself, since the rest of a guide may be kept on the phone. */
+/**
+ * Lists the offices and opening hours for a service item in the selected area. Uses a separate request, because the rest of the guide may
+ * come from the offline cache.
+ */
 import { Link } from 'wouter'
 import { getItem } from '#contract/public-services/services'
 import { useT } from '../../../shared/i18n.ts'

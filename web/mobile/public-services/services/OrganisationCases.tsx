@@ -1,4 +1,6 @@
-/** Cases of the organisation of one's post: all that waits for it, what waits of one kind, or one kind with everything of a year. */
+/**
+ * Cases of the active post's organisation: all pending cases, pending cases of one procedure, or all of one procedure's cases for a year.
+ */
 import { useState } from 'react'
 import { Link, useSearch } from 'wouter'
 import { listCases } from '#contract/core/cases'
@@ -18,13 +20,13 @@ import { OwnKinds } from './OwnKinds.tsx'
 import './translations.ts'
 
 interface OrganisationCasesProps {
-  /** One kind only. */
+  /** Limits the list to this procedure. */
   procedure?: string | undefined
   back: string
 }
 
 export function OrganisationCases({ procedure: listed, back }: OrganisationCasesProps) {
-  // 今天 leads to those of a kind that wait.
+  // The home page (今天) links here with `?kind=` for the pending cases of one procedure.
   const procedure = new URLSearchParams(useSearch()).get('kind') ?? listed
   const t = useT()
   const localize = useLocalize()

@@ -1,4 +1,4 @@
-/** What the organisation or agency of one's post writes down itself, each kind with its list; for an agency also who is on duty. */
+/** Links to the case lists of the procedures that the user's organisation or agency runs itself. Agencies also get the duty roster. */
 import { listProcedures } from '#contract/core/procedures'
 import { useBegins } from '../../../shared/core/cases/useBegins.ts'
 import { useLocalize, useT } from '../../../shared/i18n.ts'

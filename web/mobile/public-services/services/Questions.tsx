@@ -1,4 +1,4 @@
-/** A form: native controls, why it is asked; one question a page and everything once more before it is sent, unless one answer is enough. */
+/** Form wizard with one field per page and a final review page. A form with at most one required field uses a single page. */
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { useLocation, useSearch } from 'wouter'
 import { amissIn, type Answers, asked as askedIn, given, isEmpty, isKnown } from '#procedures'
@@ -26,17 +26,17 @@ interface QuestionsProps {
   busy: boolean
   problem: Problem | null
   onSend: (answers: Answers) => Promise<void>
-  /** Where it begins, when everything was answered before. */
+  /** Starts on the review page, for prefilled forms. */
   begin?: 'check' | undefined
-  /** A question that was answered on the way here: it is passed over, and can be changed on the last page. */
+  /** A field that the user has already filled in. It is skipped, but can be changed from the review page. */
   answered?: string | undefined
-  /** What it is about: said where it begins, and again where it is looked over. */
+  /** The subject, shown on the first page and the review page. */
   lead?: string | undefined
-  /** Stands above where it begins: what is asked for. */
+  /** Rendered at the top of the starting page. */
   children?: ReactNode
 }
 
-/** A county has no counter for villages: it takes a township or a village (GB/T 10114). */
+/** Returns true for a township or village code (GB/T 10114). A county is too broad to identify a counter. */
 const isNear = (place: Place | undefined): boolean => place !== undefined && place.code.slice(6, 9) !== '000'
 
 export function Questions({
@@ -62,13 +62,13 @@ export function Questions({
   const search = useSearch()
   const form = Object.fromEntries(Object.entries(formOf(guide, name)).filter(([, { atCounter }]) => atCounter !== true))
   const questions = askedIn(form, answers)
-  // A single answer is looked over where it is written, with what may be added to it.
+  // With one required field, show it together with the optional fields and skip the review page.
   const needed = Object.values(form).filter((field) => field.optional !== true && !isKnown(field))
   const isShort = place === undefined && questions.length > 0 && needed.length < 2
   const pages = isShort ? [''] : [...(place === undefined ? [] : ['place']), ...questions.map(([key]) => key), 'check']
   const faults = questions.map(([key, field]) => [key, amissIn(key, field, answers, { today: today() })] as const)
   const open = place !== undefined && !isNear(place.chosen) ? 'place' : (faults.find(([, fault]) => fault !== undefined)?.[0] ?? 'check')
-  // Nobody comes past a question that is not answered, by whatever way.
+  // Never go past the first invalid field, even if the URL asks for a later page.
   const wanted = pages.indexOf(new URLSearchParams(search).get('q') ?? begin ?? '')
   const at = isShort ? 0 : Math.min(Math.max(0, wanted), pages.indexOf(open))
   const page = pages[at]
@@ -76,7 +76,7 @@ export function Questions({
   const sent = useRef(false)
   const top = useRef<HTMLParagraphElement>(null)
   const here = isShort ? questions : questions.filter(([key]) => key === page)
-  /** @param again from the last page, to which one returns at once */
+  /** @param again true when editing from the review page, so that "next" returns there */
   const toAt = (next: string | undefined, again = false) => {
     const address = new URLSearchParams(search)
     address.set('q', next ?? '')
@@ -86,7 +86,7 @@ export function Questions({
   }
   useEffect(() => top.current?.focus({ preventScroll: true }), [page])
 
-  // What the platform says of one answer is said at its question.
+  // Go to the field that the server rejected.
   useEffect(() => {
     const [, part, key] = problem?.fields[0]?.path.split('.') ?? []
     const there = part === 'areaCode' ? 'place' : key
@@ -98,12 +98,12 @@ export function Questions({
     if (isShort ? open !== 'check' : page === open) return setTried(open)
     if (isShort) return void send()
     const again = new URLSearchParams(search).has('again')
-    // One answer may call for another: that one says why.
+    // A changed value can make another field required. Show that field's error.
     if (again && open !== 'check') setTried(open)
     toAt(again ? open : pages.slice(at + 1).find((next) => next !== answered), again && open !== 'check')
   }
   const send = async () => {
-    // A second tap is the same answer.
+    // Ignore a double tap.
     if (sent.current) return
     sent.current = true
     await onSend(given(form, answers))

@@ -1,4 +1,4 @@
-/** 办事: one search, where what I have asked for stands, and what people ask for most. */
+/** Services tab (办事): search, the user's cases and common services. */
 import { useState } from 'react'
 import { listMyCases } from '#contract/core/cases'
 import { listProcedures } from '#contract/core/procedures'
@@ -20,7 +20,7 @@ import { draftName } from './Apply.tsx'
 import { FoundItems, useItemRow } from './FoundItems.tsx'
 import { OwnKinds } from './OwnKinds.tsx'
 
-/** More than this nobody looks through: the rest is found by its name, or asked for. */
+/** A longer list is hard to scan. Users search or tap "more" for the rest. */
 const mostShown = 8
 
 export function Services() {
@@ -55,7 +55,7 @@ export function Services() {
   const volunteering = rowsOf(true).filter(({ voluntary }) => voluntary)
   const places = (at?: 'services') =>
     menuEntries(session, at).map(({ href, name }) => ({ href, name: t(name), note: undefined, by: findable({ zh: t(name), en: '' }) }))
-  // What one begins for one's organisation is found by its name; people's own affairs stand on the page.
+  // Procedures for the user's organisation appear only in search results. The page itself lists personal services.
   const found = findAmong([...items, ...rowsOf(true), ...rowsOf(false), ...places()], q, ({ by }) => by)
   return (
     <Page title={t('mobile.services.title')}>
@@ -95,7 +95,7 @@ export function Services() {
   )
 }
 
-/** What I have asked for and where it stands; nothing for who has asked for nothing. */
+/** Lists the user's cases with their status. Renders nothing if there are none. */
 function Mine() {
   const t = useT()
   const localize = useLocalize()

@@ -1,4 +1,4 @@
-/** The form of a step in a case of one's own: answered upon what was said before, with what the office asked for above it. */
+/** Form for a case step, with the office's latest reply above it. A repeated step is prefilled with the earlier values. */
 import { useState } from 'react'
 import type { Answers } from '#procedures'
 import { answersInWords, type CaseShown, formOf, type Guide, saidBefore } from '../../../shared/core/cases/said.ts'
@@ -16,10 +16,10 @@ interface StepFormProps {
   back: string
   busy: boolean
   problem: Problem | null
-  /** Sends it; throws when it was refused. */
+  /** Submits the step. Throws if the server rejects it. */
   take: (entryId: string, body: { step: string; answers: Record<string, unknown>; seen: number }) => Promise<unknown>
   onDone: () => void
-  /** What was written here before and not sent, and where it is kept. */
+  /** The stored draft. `onKeep` saves it. */
   kept?: Answers | null
   onKeep?: (answers: Answers | null) => void
 }
@@ -30,7 +30,7 @@ export function StepForm({ whole, guide, step, back, busy, problem, take, onDone
   const { form = null, again = false, words } = whole.steps.find((one) => one.step === step) ?? {}
   const [answers, setAnswers] = useState<Answers>(() => kept ?? (again ? saidBefore(guide, whole.entries, form) : {}))
   const [entryId] = useState(newId)
-  // Where it begins is settled once: it stays there while one types.
+  // Choose the starting page once, so that it does not change while the user types.
   const [begin] = useState(Object.keys(answers).length === 0 ? undefined : ('check' as const))
   const [opening] = whole.entries
   return (
@@ -53,13 +53,13 @@ export function StepForm({ whole, guide, step, back, busy, problem, take, onDone
           onKeep?.(null)
           onDone()
         } catch {
-          // Said at its question.
+          // The error is shown at its field.
         }
       }}
     >
       {form === null && words !== undefined && <p className="lead">{t('mobile.services.aboutTo', { step: localize(words) })}</p>}
       <LastWord whole={whole} guide={guide} />
-      {/* Whoever judges or answers reads what it is about. */}
+      {/* Show the original application as context for the decision or reply. */}
       {opening !== undefined && opening.form !== form && (
         <section className="card">
           <Facts rows={answersInWords(formOf(guide, opening.form), saidBefore(guide, whole.entries, opening.form), localize)} />

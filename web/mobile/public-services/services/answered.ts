@@ -1,4 +1,4 @@
-/** What somebody has answered in the guide of an item or on the page of a case, as its address carries it. Anybody can write an address: what is no answer is left out. */
+/** Reads the form values that a guide or case page passes in the URL. URLs are untrusted, so invalid values are dropped. */
 export function answeredIn(address: URLSearchParams, known: object = {}): { area?: string; situations?: string[]; number?: string } {
   const [area, situations] = [address.get('area') ?? '', address.get('situations')?.split(',')]
   const number = address.get('number') ?? ''

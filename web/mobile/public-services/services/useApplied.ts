@@ -1,4 +1,4 @@
-/** What somebody's earlier applications say, so that nothing is entered twice. It is read from their own cases, and kept nowhere else. */
+/** Prefill data from the user's earlier applications. It is read from their own cases and not stored separately. */
 import { useState } from 'react'
 import { getMyCase, listMyCases } from '#contract/core/cases'
 import { listProcedures } from '#contract/core/procedures'
@@ -8,16 +8,19 @@ import { useSession } from '../../../shared/session.tsx'
 import type { CaseRow } from './CaseRows.tsx'
 
 export interface Applied {
-  /** Where they live. */
+  /** The area code of the user's home. */
   area?: string | undefined
   self?: Person | undefined
-  /** Their cases of this procedure that have not ended. */
+  /** The user's open cases of this procedure. */
   running: readonly CaseRow[]
 }
 
 const isAnswered = ({ data, isFetched }: { data: unknown; isFetched: boolean }) => data !== undefined || isFetched
 
-/** Undefined until it is known, or cannot be had; from then on it stays the same. @param enabled they ask for themselves */
+/**
+ * Returns undefined until the queries have finished or failed. After that the value never changes.
+ * @param enabled true if the user applies for themselves
+ */
 export function useApplied(code: string, enabled: boolean): Applied | undefined {
   const { me } = useSession()
   const [applied, setApplied] = useState<Applied | undefined>(enabled ? undefined : { running: [] })

@@ -1,14 +1,14 @@
-/** One case and how a step is taken in it: as oneself, or in the name of an organisation. */
+/** Loads a case and submits its steps, either as the user or for an organisation. */
 import { getCaseFile, getCasePaper, getMyCaseFile, getMyCasePaper } from '#contract/core/caseDocuments'
 import { getCase, getMyCase, moveMyCase, takeStep } from '#contract/core/cases'
 import type { BodyIn } from '#contract/operation'
 import { callForFile } from '../../../shared/client.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 
-/** Others go on with it while it is looked at. */
+/** Polling interval in milliseconds. Other users may advance the case while the page is open. */
 const refetchInterval = 5000
 
-/** @param of the organisation; null: one's own case */
+/** @param of the organisation ID, or null for the user's own case */
 export function useCase(caseId: string, of: string | null) {
   const there = { organisationId: of ?? '', caseId }
   const own = useOperation(getMyCase, { params: { caseId } }, { refetchInterval, enabled: of === null })

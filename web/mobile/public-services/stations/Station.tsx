@@ -1,4 +1,4 @@
-/** 服务站: when it is open, how one gets there and in, and what can be done there. For everybody, signed in or not. */
+/** Service station page (服务站): opening hours, directions, accessibility and services. Needs no sign-in. */
 import { roleNames } from '#contract/roles'
 import { listShown } from '#contract/core/publicCases'
 import { getCalls, getStation } from '#contract/public-services/stations'
@@ -46,7 +46,7 @@ export function Station({ id }: { id: string }) {
               )}
             </section>
           )
-          // Whoever stands at the kiosk has found the way.
+          // A kiosk user is already at the station, so the directions come last.
           return (
             <>
               {closed !== null && (
@@ -81,7 +81,7 @@ export function Station({ id }: { id: string }) {
   )
 }
 
-/** Nothing while nobody is there. */
+/** Shows the current queue, or nothing if it is empty. */
 function Waiting({ id }: { id: string }) {
   const t = useT()
   const { data, isError } = useOperation(getCalls, { params: { stationId: id } }, { refetchInterval: 15_000 })
@@ -113,7 +113,7 @@ function Posted({ area }: { area: string }) {
   )
 }
 
-/** 预约办事 from the page of a station: nobody is asked where. */
+/** Appointment form (预约办事) with the station preselected. */
 export function Book({ id }: { id: string }) {
   const request = useOperation(getStation, { params: { stationId: id } })
   return (

@@ -1,4 +1,4 @@
-/** One's talent card: what is being done, what may be claimed and why, and what may not. */
+/** The user's talent card: claims in progress, and available and unavailable services with the reasons. */
 import { Link } from 'wouter'
 import type { ReturnsOf } from '#contract/operation'
 import { listProcedures } from '#contract/core/procedures'
@@ -18,7 +18,7 @@ addTranslations({ talent: zh }, { talent: en })
 
 type Card = NonNullable<ReturnsOf<typeof getMyTalentCard>['card']>
 
-/** @param service the one that is being claimed */
+/** @param service the code of the service being claimed */
 export function Talent({ service }: { service: string | undefined }) {
   const t = useT()
   const localize = useLocalize()

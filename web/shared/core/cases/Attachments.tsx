@@ -1,4 +1,4 @@
-/** Files that answers carry: pictures are seen, sound is heard, everything else is opened. */
+/** Shows the files in a form's answers. Images and audio are embedded, and other files are downloaded. */
 import { useEffect, useState } from 'react'
 import { type Answers, type Attached, filesIn, mostOf } from '#procedures'
 import { useT } from '../../i18n.ts'
@@ -31,7 +31,7 @@ interface OneProps {
 
 const One = (one: OneProps) => (/^(image|audio)\//.test(one.file.mediaType) ? <Picture {...one} /> : <Other {...one} />)
 
-/** Many pages are turned as a file is, and only the one that is read is fetched: eighty may be 70 MB. */
+/** Shows a long scan one page at a time and fetches only that page, because eighty pages can be 70 MB. */
 function Pages({ files, fetch }: Pick<OneProps, 'fetch'> & { files: readonly Attached[] }) {
   const t = useT()
   const [at, turn] = useState(0)
@@ -74,7 +74,7 @@ function Picture({ file: { fileId, name, mediaType }, fetch }: OneProps) {
       made = URL.createObjectURL(file)
       setAddress(made)
     }
-    // Without a network its name says what it is.
+    // If the fetch fails, the file name is shown instead.
     show().catch(() => {})
     return () => {
       gone = true

@@ -1,4 +1,4 @@
-/** What others have said about something that is shown, each with its answer. */
+/** Lists the public comments on a published case, each with its reply. */
 import { listShown } from '#contract/core/publicCases'
 import { showDay } from '../../dates.ts'
 import { useLanguage, useT } from '../../i18n.ts'

@@ -6,7 +6,7 @@ const guide = { forms: { respond: { level: text('级别'), task: text('任务') 
 const entry = (form: string, answers: object) => ({ step: form, form, by: { zh: '县', en: '' }, answers }) as CaseShown['entries'][number]
 const say = ({ zh }: { zh: string }) => zh
 
-test('a form that is sent again shows what is new, and all of it once another form has overruled it', () => {
+test('a resubmitted form shows only changed answers, or all answers if another form overrode it in between', () => {
   const called = entry('respond', { level: 'Ⅰ', task: '搜救' })
   expect(newIn(guide, [called, entry('respond', { level: 'Ⅰ', task: '转移' })], 1, say)).toEqual([['任务', '转移']])
   const entries = [called, entry('worse', { level: 'Ⅳ' }), called]
@@ -17,7 +17,7 @@ test('a form that is sent again shows what is new, and all of it once another fo
   expect([1, 2].map((at) => overruledIn(guide, entries, at, say))).toEqual([[['级别', 'Ⅳ']], []])
 })
 
-test('a unit that a ruling leaves out is called no more, and the time line still says that it was', () => {
+test('a unit that a ruling omits leaves the current answers but stays in the timeline', () => {
   const units = { unit: text('牵头'), second: text('配合') }
   const whistle = { forms: { call: units, ruling: units } } as unknown as Guide
   const entries = [entry('call', { unit: '甲', second: '乙' }), entry('ruling', { unit: '丙' })]

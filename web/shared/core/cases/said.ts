@@ -1,4 +1,4 @@
-/** What cases say, in words: answers by the fields of their form, days, numbers. The same on phone and console. */
+/** Reads and formats the form answers of a case, for both the phone app and the console. */
 import type { z } from 'zod'
 import type { Case } from '#contract/core/cases'
 import type { getProcedure } from '#contract/core/procedures'
@@ -30,27 +30,27 @@ export type CaseShown = z.output<typeof Case>
 export type Guide = ReturnsOf<typeof getProcedure>
 type Say = (words: { zh: string; en: string }) => string
 
-/** The contract tells fields as plain data; here they are run. */
+/** Returns a form by name, cast from the contract's plain data to the type that the form engine evaluates. */
 export const formOf = (guide: Guide, name: string | null): Form<CompiledCondition> =>
   (guide.forms[name ?? ''] ?? {}) as unknown as Form<CompiledCondition>
 
-/** The guide without a question of its opening whose answer is known. */
+/** Removes a question from the guide's opening form, for when its answer is already known. */
 export function without(guide: Guide, key: string): Guide {
   const { [key]: _known, ...questions } = guide.forms[guide.opens] ?? {}
   return { ...guide, forms: { ...guide.forms, [guide.opens]: questions } }
 }
 
-/** The guide as somebody needs it who opens a case for themselves: they are not asked who they are. */
+/** Removes the question about the applicant, for users who open a case for themselves. */
 export const forOneself = (guide: Guide): Guide => without(guide, guide.own?.asked ?? '')
 
-/** What is answered already when somebody begins something about what they have read. */
+/** Returns the prefilled answers for a case that is started from a published item. */
 export function knownFrom(shown: ReturnsOf<typeof getShown> | undefined, procedure: string): Answers {
   const field = shown?.leads.find((lead) => lead.procedure === procedure)?.field
   if (shown === undefined || field === undefined) return {}
   return { [field]: { entryId: shown.id, name: shown.name, organisationId: shown.organisationId } }
 }
 
-/** One answer as people read it. */
+/** Formats one answer for display. */
 export function answerInWords({ type, options = {} }: Field<CompiledCondition>, value: unknown, say: Say): string {
   if (isSentence(value)) return say(value)
   if (type === 'yes/no') return translate(value === true ? 'shared.answer.yes' : 'shared.answer.no')
@@ -71,11 +71,14 @@ export function answerInWords({ type, options = {} }: Field<CompiledCondition>, 
   return chosen.map((one) => (options[one] === undefined ? one : say(options[one]))).join(translate('shared.confirmers.and'))
 }
 
-/** What only steers the case: a yes or no that was brought, and where a page of its own shows the form, all that is short and not in lists. */
+/**
+ * Returns whether a system-filled (`brought`) field is hidden from users. Yes/no fields always are. In a form with a custom page, so are
+ * all short fields that lists do not show.
+ */
 const isForMachine = (form: Form<CompiledCondition>, { brought, type, listed, long }: Field<CompiledCondition>): boolean =>
   brought === true && (type === 'yes/no' || (listed !== true && long !== true && Object.values(form).some((field) => field.type === 'own')))
 
-/** Questions that were answered, with their answers. */
+/** Formats the answered questions as [question, answer] pairs. */
 export const answersInWords = (form: Form<CompiledCondition>, answers: Answers, say: Say): [question: string, answer: string][] =>
   [...asked(form, answers), ...Object.entries(form).filter(([, field]) => isKnown(field) && !isForMachine(form, field))].flatMap(
     ([key, field]): [string, string][] =>
@@ -88,29 +91,29 @@ export const answersInWords = (form: Form<CompiledCondition>, answers: Answers, 
 export const complainedOf = ({ procedure, entries: [opening] }: CaseShown): Chosen | undefined =>
   procedure === 'service-complaint' ? [opening?.answers['about']].find(isChosen) : undefined
 
-/** What was said last in a form, however often it was sent. */
+/** Returns the answers of a form's latest submission. */
 export const latestTo = (entries: CaseShown['entries'], form: string | null): Answers =>
   entries.findLast((entry) => entry.form === form)?.answers ?? {}
 
-/** What holds now: the latest answer to each question, in whatever form. */
+/** Returns the latest answer to each question across all forms. */
 const saidLast = (guide: Guide, entries: CaseShown['entries']): Answers =>
   latestOf(entries.map(({ ...said }) => ({ ...said, form: formOf(guide, said.form) })))
 
-/** With what a form comes filled in: what was said last to its questions. */
+/** Returns a form's initial values: the latest answers to its questions. */
 export const saidBefore = (guide: Guide, entries: CaseShown['entries'], form: string | null): Answers =>
   Object.fromEntries(Object.entries(saidLast(guide, entries)).filter(([key]) => key in formOf(guide, form)))
 
-/** What was agreed, such as when and where: what lists show, and what was chosen. */
+/** Formats the key agreed details, such as time and place: the fields shown in lists and the selected entries. */
 export function agreedInWords(guide: Guide, entries: CaseShown['entries'], say: Say): [question: string, answer: string][] {
   const questions = Object.keys(guide.forms).flatMap((form) => Object.entries(formOf(guide, form)))
   const main = questions.filter(([, { listed, type, among = {} }]) => listed === true || (type === 'entry' && !('answered' in among)))
   return answersInWords(Object.fromEntries(main), saidLast(guide, entries), say)
 }
 
-/** What belongs to one case alone. */
+/** Field types that are never copied to another case. */
 const ownTypes: readonly string[] = ['person', 'member', 'account', 'files']
 
-/** With what another one like it begins: all that was said, but not of whom. */
+/** Returns the initial values for a similar case: the opening form's answers without people, bank accounts and files. */
 export function saidAlike(guide: Guide, { entries }: CaseShown): Answers {
   const form = formOf(guide, guide.opens)
   return Object.fromEntries(
@@ -118,7 +121,10 @@ export function saidAlike(guide: Guide, { entries }: CaseShown): Answers {
   )
 }
 
-/** What an entry said that another form has answered differently since, or left empty: a level that was judged anew, a unit that need not go. */
+/**
+ * Formats an entry's answers that a different, later form changed or left empty. Examples are a regraded level or a unit that is no longer
+ * needed.
+ */
 export function overruledIn(guide: Guide, entries: CaseShown['entries'], at: number, say: Say): [question: string, answer: string][] {
   const { form = null, answers = {} } = entries[at] ?? {}
   const later = entries.slice(at + 1).filter((entry) => entry.form !== form)
@@ -129,8 +135,8 @@ export function overruledIn(guide: Guide, entries: CaseShown['entries'], at: num
 }
 
 /**
- * What an entry said that the same form had not said before; all of it, where that was overruled in between. Who takes the same step as another speaks for
- * themselves.
+ * Formats an entry's answers that differ from the previous submission of the same form. Returns all answers if that submission was
+ * overridden in between. The same step taken by another party does not count as a previous submission.
  */
 export function newIn(guide: Guide, entries: CaseShown['entries'], at: number, say: Say): [question: string, answer: string][] {
   const entry = entries[at]
@@ -142,13 +148,13 @@ export function newIn(guide: Guide, entries: CaseShown['entries'], at: number, s
   return rowsOf(entry.answers).filter((row) => !before.includes(String(row)))
 }
 
-/** The day of an entry, with its time where minutes count. */
+/** Formats an entry's date, with the time if the procedure has deadlines in minutes. */
 export const whenTaken = (guide: Guide | undefined, { on, at }: Pick<CaseShown['entries'][number], 'on' | 'at'>): string =>
   showUntil(on, guide?.byMinutes === true && at !== undefined ? timeOf(at) : undefined, currentLanguage())
 
-/** Letters and digits that nobody takes for one another. */
+/** Letters and digits that are hard to confuse. */
 const letters = '23456789ABCDEFGHJKMNPQRSTUVWXYZ'
 
-/** What opens a case to whoever holds its receipt; made on the device, and never kept by the platform. */
+/** Generates the receipt code that grants access to a case. It is created on the device, and the server does not store it. */
 export const newSecret = (): string =>
   Array.from(crypto.getRandomValues(new Uint8Array(10)), (byte) => letters[byte % letters.length]).join('')

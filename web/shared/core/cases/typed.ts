@@ -1,6 +1,6 @@
 import type { Field } from '#procedures'
 
-/** What was typed as the answer it means: money in 分, a number as a number; what is no number stays as it is, to be told so. */
+/** Parses input text into an answer. Money becomes 分. Text that is not a valid number stays a string, so that validation can report it. */
 export function typed(type: Field['type'], text: string): unknown {
   const plain = text.replaceAll(/[\s,]/g, '')
   if (type === 'account') return plain
@@ -11,9 +11,12 @@ export function typed(type: Field['type'], text: string): unknown {
   return type === 'money' ? Math.round(number * 100) : number
 }
 
-/** An answer as it stands in the field in which it is typed. */
+/** Formats an answer for its input field. */
 export const shownAs = (type: Field['type'], value: unknown): string =>
   typeof value === 'number' ? String(type === 'money' ? value / 100 : value) : typeof value === 'string' ? value : ''
 
-/** The years that are asked for: the last one, this one, the next. @param year YYYY */
+/**
+ * Returns the previous, given and next year.
+ * @param year YYYY
+ */
 export const yearsAround = (year: string): string[] => [-1, 0, 1].map((n) => String(Number(year) + n))

@@ -1,11 +1,14 @@
-/** Which kinds of cases the organisation or agency of one's post writes down itself, as the server says: nobody fills in a form that it would refuse. */
+/**
+ * Asks the server which procedures the current post's organisation or agency may open, so that users are not offered a form that would be
+ * rejected.
+ */
 import { listOpenable } from '#contract/core/cases'
 import { holds } from '#contract/roles'
 import type { Guide } from './said.ts'
 import { useOperation } from '../../query.ts'
 import { useSession } from '../../session.tsx'
 
-/** Does a counter write it down for somebody who has come? */
+/** Returns whether a counter can file this procedure on behalf of a visitor. */
 export const isServed = ({ begins, of, own, voluntary }: Pick<Guide, 'begins' | 'of' | 'own' | 'voluntary'>): boolean =>
   begins === null && of !== 'organisation' && !own?.asked && !voluntary
 

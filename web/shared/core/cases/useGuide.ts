@@ -2,7 +2,7 @@ import { getProcedure } from '#contract/core/procedures'
 import { useOperation } from '../../query.ts'
 import type { CaseShown, Guide } from './said.ts'
 
-/** The forms and words of a case, by the version it was opened under; undefined until both are known. */
+/** Loads the forms and labels of the procedure version that a case was opened under. Returns undefined while loading. */
 export const useGuide = (whole: CaseShown | undefined): Guide | undefined =>
   useOperation(
     getProcedure,

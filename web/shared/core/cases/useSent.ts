@@ -1,4 +1,4 @@
-/** Files on their way to the platform, one after the other; one that is refused holds up no other. */
+/** Uploads files one at a time. A rejected file does not block the others. */
 import { useState } from 'react'
 import { putFile } from '#contract/portal/files'
 import type { Attached } from '#procedures'

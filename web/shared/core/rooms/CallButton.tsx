@@ -1,4 +1,4 @@
-/** Calls a place, or who is on duty there, and goes into the room. Only for those who act in an office. */
+/** Starts a video call to an organisation or its duty officer and enters the room. Shown only to roles that may call. */
 import { useState } from 'react'
 import { useLocation } from 'wouter'
 import { callers, putCall } from '#contract/core/rooms'

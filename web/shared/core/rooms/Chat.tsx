@@ -1,4 +1,4 @@
-/** What is written in a room, and what it announced. A line that did not arrive stays in its field and counts once. */
+/** A room's chat messages and announcements. A failed message stays in the input and keeps its ID, so a retry does not duplicate it. */
 import { useEffect, useRef, useState } from 'react'
 import { putMessage, roomParts } from '#contract/core/rooms'
 import { showTime } from '../../dates.ts'

@@ -1,4 +1,4 @@
-/** What one does in a room, each a sign with its word. */
+/** A room's control buttons, each with an icon and a label. */
 import type { ReactNode } from 'react'
 import { endRoom, putPicture, putRecording } from '#contract/core/rooms'
 import { newId } from '../../device.ts'
@@ -12,9 +12,9 @@ interface ControlProps {
   sign: SignName
   words: string
   off?: boolean
-  /** Stands out: it is on, or open. */
+  /** Highlights the button as active or open. */
   on?: boolean
-  /** Messages that were not read yet. */
+  /** The number of unread messages. */
   fresh?: number
   onPress: () => void
 }
@@ -29,7 +29,10 @@ export function Control({ sign, words, off = false, on, fresh = 0, onPress }: Co
   )
 }
 
-/** A photo of a phone is several megabytes, and the line up is the weak one. What cannot be read here is sent as it is, and the platform says why not. */
+/**
+ * Downscales a photo, because phone photos are several megabytes and uplinks are slow. A file that cannot be decoded is sent unchanged, and
+ * the server reports the error.
+ */
 async function madeSmall(file: File): Promise<Blob> {
   const picture = await createImageBitmap(file).catch(() => undefined)
   if (picture === undefined) return file
@@ -45,7 +48,10 @@ async function madeSmall(file: File): Promise<Blob> {
   })
 }
 
-/** Of somebody who takes part. @param children what everybody has, watchers too */
+/**
+ * The controls of an active participant.
+ * @param children the controls that watchers also have
+ */
 export function Controls({ here, devices, children }: { here: Here; devices: Devices; children: ReactNode }) {
   const t = useT()
   const { room, me, live, connection, act } = here
@@ -105,7 +111,7 @@ export function Controls({ here, devices, children }: { here: Here; devices: Dev
   )
 }
 
-/** Whoever made a call between two ends it by hanging up; anywhere else the others go on. */
+/** Leaves the room. If the host of a two-person call hangs up, the call ends. Otherwise the others stay. */
 export function Leave({ here: { room, me, live, connection, act } }: { here: Here }) {
   const t = useT()
   const ends = room.isCall && me.part === 'HOST' && live.people.length <= 2 && room.invitations.length === 0

@@ -1,4 +1,4 @@
-/** A gathering by video, on the phone and on the console: its room, and what the room proposes for the roll. */
+/** Video for gatherings, in both apps: the room, and roll-call suggestions based on who joined it. */
 import { type ReactNode, useEffect, useState } from 'react'
 import { getVideo, openVideo } from '#contract/party-life/hybrid'
 import { call, type Problem } from '../../client.ts'
@@ -25,7 +25,7 @@ export function GatheringRoom({ gathering: { organisationId, id }, after }: { ga
   return got.problem ? <Failed problem={got.problem} retry={() => setAsked({ ...asked })} /> : <Loading />
 }
 
-/** The way in while there is one, and what the room has left. */
+/** Shows the join button while joining is allowed, and the room's recordings. */
 export function ByVideo({ gathering, join }: { gathering: Which; join: () => void }) {
   const t = useT()
   const video = useVideo(gathering)
@@ -46,12 +46,12 @@ type Row = Gathering['roster'][number]
 
 interface ProposedProps {
   gathering: Which
-  /** The roll as it stands on this page. */
+  /** The roll call as currently shown on the page. */
   rows: readonly Row[]
   markOnline: (rows: Row[]) => void
 }
 
-/** Those who were in the room and are not marked present, each with their spans; the recorder decides. */
+/** Lists members who joined the room but are not marked present, with their times. The recorder decides whether to mark them. */
 export function Proposed({ gathering, rows, markOnline }: ProposedProps) {
   const t = useT()
   const spansOf = new Map(useVideo(gathering)?.wereThere.map(({ memberId, spans }) => [memberId, spans]))

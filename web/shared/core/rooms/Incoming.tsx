@@ -1,9 +1,12 @@
-/** A call that comes in, over whatever page is open: one tap answers. */
+/** The incoming call prompt, shown over any page. */
 import { useEffect } from 'react'
 import { Sign } from './Sign.tsx'
 import { useT } from './translations.ts'
 
-/** Two notes and a shake every three seconds, where the device allows. @returns stops it */
+/**
+ * Plays two notes and vibrates every three seconds, if the device allows it.
+ * @returns a function that stops the ringing
+ */
 function sound(): () => void {
   const audio = new AudioContext()
   const once = () => {

@@ -1,4 +1,4 @@
-/** The roster of a room with everybody's spans, and what its host does: invite, remove, end. */
+/** Lists a room's participants with their join and leave times. The host can invite, remove and end the room. */
 import { useState } from 'react'
 import { endRoom, putInvitation, putRemoval, revokeInvitation, roomParts } from '#contract/core/rooms'
 import { CodePicture } from '../../CodePicture.tsx'

@@ -1,4 +1,7 @@
-/** Listens for calls while the page is seen; while it is hidden, the push rings. Small, since it comes with the first visit. */
+/**
+ * Listens for incoming calls while the page is visible. A hidden page relies on push. Keep this file small, because it loads on the first
+ * visit.
+ */
 import { useQueryClient } from '@tanstack/react-query'
 import { lazy, Suspense, useEffect, useState } from 'react'
 import type { z } from 'zod'
@@ -23,14 +26,14 @@ function useRings(): Ring[] {
       source.addEventListener('rings', (event) => {
         const { items } = JSON.parse((event as MessageEvent<string>).data) as { items: Ring[] }
         setRings(items)
-        // 今天 and the inbox say it too.
+        // Refresh 今天 and the inbox, which also show calls.
         if (items.length + heard > 0) void queries.invalidateQueries()
         heard = items.length
       })
       source.addEventListener('error', () => setRings([]))
     }
     listen()
-    // The browser opens a cut stream again by itself, but gives a refused one up.
+    // The browser reconnects a dropped stream automatically, but not a rejected one.
     const timer = setInterval(listen, 15_000)
     document.addEventListener('visibilitychange', listen)
     return () => {
@@ -42,7 +45,7 @@ function useRings(): Ring[] {
   return rings
 }
 
-/** @param open goes to an address of the platform, as this face does */
+/** @param open navigates to a server-provided path in the current app */
 export function Ringing({ open }: { open: (href: string) => void }) {
   const [done, setDone] = useState<Ring>()
   const ring = useRings().find((each) => each !== done)

@@ -1,4 +1,4 @@
-/** A video room on any face. Drawing it is entering it; it is as wide as what holds it. */
+/** A video room, used by all apps. It joins on mount and fills the width of its container. */
 import { type ReactNode, useEffect, useState } from 'react'
 import { enterRoom } from '#contract/core/rooms'
 import { call, type Problem } from '../../client.ts'
@@ -16,11 +16,11 @@ import { useT } from './translations.ts'
 
 interface RoomProps {
   roomId: string
-  /** Without camera and microphone; the others see who watches. */
+  /** Joins without camera and microphone. Other participants see that the user is watching. */
   watch?: boolean
-  /** For a wall: watched, small, silent, nothing to press. */
+  /** A small, silent, watch-only view without controls, for a monitoring wall. */
   small?: boolean
-  /** Stands below the sentence that says why one is no longer in it. */
+  /** Rendered below the message that explains why the user is no longer in the room. */
   after?: ReactNode
 }
 
@@ -47,7 +47,7 @@ function Entering({ roomId, watch = false, small = false, after, again }: RoomPr
   return problem.status === 409 ? <Over words={problem.message} small={small} after={after} /> : <Failed problem={problem} retry={again} />
 }
 
-/** The room of whoever has a seat in it, by their account or as a guest. */
+/** The room for a signed-in user or a guest who already has a seat. */
 export function Seated({ seat, small = false, after, again }: Pick<RoomProps, 'small' | 'after'> & Again & { seat: Seat }) {
   const t = useT()
   const { room, error, line, act, problem } = useSeat(seat)
@@ -92,7 +92,7 @@ function Small({ here }: { here: Here }) {
   )
 }
 
-/** With more than so many there, whoever comes in is muted. */
+/** A new participant starts muted if more than this many are present. */
 const few = 4
 
 function TakingPart({ here, problem }: { here: Here; problem: Problem | undefined }) {

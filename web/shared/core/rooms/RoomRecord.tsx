@@ -1,4 +1,7 @@
-/** What a room has left, for those who may see it: recordings and pictures, opened one at a time, each time on record. Nothing, when there are none. */
+/**
+ * Lists a room's recordings and snapshots for authorised users. One is open at a time, and each view is logged. Renders nothing if there
+ * are none.
+ */
 import { useState } from 'react'
 import { getRoomFile, getRoomRecord } from '#contract/core/rooms'
 import { showMoment } from '../../dates.ts'
@@ -10,11 +13,11 @@ import { useT } from './translations.ts'
 
 interface RoomRecordProps {
   roomId: string
-  /** Only the recordings that hold this moment, each played from there. */
+  /** Lists only recordings that include this time, and plays them from that point. */
   at?: string | undefined
 }
 
-/** A recording is there a little after its end. */
+/** Poll, because a recording becomes available shortly after it ends. */
 const lookMilliseconds = 5000
 
 export function RoomRecord({ roomId, at }: RoomRecordProps) {

@@ -1,4 +1,4 @@
-/** What the room has to say above its pictures: the recording and its question, the line, a device, and who was rung. */
+/** Status messages above the video: recording consent, connection quality, device errors and outgoing calls. */
 import { putConsent } from '#contract/core/rooms'
 import { dynamicKey } from '../../i18n.ts'
 import type { Devices } from './devices.ts'

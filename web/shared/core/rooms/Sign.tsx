@@ -1,4 +1,4 @@
-/** The outline signs of a room, in the phone's one style; the words beside them carry the meaning. */
+/** Outline icons for a room, in the phone app's style. They are decorative: the label beside each gives the meaning. */
 const paths = {
   microphone: 'M12 14.5a2.8 2.8 0 0 0 2.8-2.8V7a2.8 2.8 0 0 0-5.6 0v4.7a2.8 2.8 0 0 0 2.8 2.8Zm-6-3a6 6 0 0 0 12 0M12 17.5V21',
   camera: 'M3.5 7h12v10h-12zm12 3.5 5-3v9l-5-3',
@@ -15,7 +15,7 @@ const paths = {
 
 export type SignName = keyof typeof paths
 
-/** @param off struck through */
+/** @param off draws a line through the icon */
 export function Sign({ name, off = false }: { name: SignName; off?: boolean }) {
   return (
     <svg className="room-sign" viewBox="0 0 24 24" aria-hidden="true" focusable="false">

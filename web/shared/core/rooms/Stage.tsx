@@ -1,4 +1,7 @@
-/** The pictures of a room. One stands large when there is a reason: a page that is shown, a screen, the only other person, or whoever was pressed. */
+/**
+ * A room's video tiles. One is enlarged if it is a shared document, the tile the user selected, a shared screen or the only other
+ * participant.
+ */
 import { useEffect, useRef, useState } from 'react'
 import { getShown, putPicture, putShownAway, roomParts } from '#contract/core/rooms'
 import { newId } from '../../device.ts'
@@ -11,7 +14,7 @@ import { useT } from './translations.ts'
 interface StageProps {
   here: Here
   isMirrored?: boolean
-  /** On a wall: nothing is pressed, and all pictures come small. */
+  /** For a monitoring wall: tiles are not clickable, and all video is received at low resolution. */
   small?: boolean
 }
 
@@ -105,7 +108,7 @@ function Tile({ here: { room, me, act }, person, isLarge, isMirrored, onPress }:
   )
 }
 
-/** A page comes as a file, so it can be read on a line that carries no picture. */
+/** Shows a shared document. It is downloaded as a file, so it works on a connection too slow for video. */
 function Shown({ here: { seat, me, act }, shown }: { here: Here; shown: NonNullable<Here['room']['shown']> }) {
   const t = useT()
   const params = { pictureId: shown.pictureId }
@@ -129,7 +132,7 @@ function Shown({ here: { seat, me, act }, shown }: { here: Here; shown: NonNulla
   )
 }
 
-/** Everybody's sound. A browser that plays none before it is touched is given something to touch. */
+/** Plays all participants' audio. Shows a button if the browser blocks autoplay. */
 export function Sounds({ people }: { people: readonly Person[] }) {
   const t = useT()
   const all = useRef<HTMLDivElement>(null)
@@ -158,7 +161,7 @@ function Sound({ sound, setHeld }: { sound: MediaStream; setHeld: (isHeld: boole
     const element = audio.current
     if (element === null) return undefined
     const play = () => element.play().catch(({ name }: Error) => name === 'NotAllowedError' && setHeld(true))
-    // A telephone call or the button of a headset stops it, and nothing else would start it again.
+    // A phone call or a headset button pauses the audio, and nothing else would resume it.
     const goOn = () => void (element.ended || play())
     element.srcObject = sound
     void play()

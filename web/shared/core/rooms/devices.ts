@@ -1,4 +1,4 @@
-/** One's own microphone and camera: on at first, afterwards as one left them, and a plain word when the device will not give them. */
+/** Manages the user's microphone and camera. They start on, keep the user's last setting, and report access errors. */
 import { useCallback, useEffect, useRef, useState } from 'react'
 import { saveLocal, loadLocal } from '../../device.ts'
 import type { Connection, Source } from '../../video/connection.ts'
@@ -15,7 +15,7 @@ const troubles: Record<string, Trouble> = {
   AbortError: 'busy',
 }
 
-/** The other side of a phone, or the next camera of a computer. */
+/** Returns a phone's opposite camera, or a computer's next camera. */
 async function nextCamera(now: Which): Promise<Which> {
   if (matchMedia('(pointer: coarse)').matches) return now === 'environment' ? 'user' : 'environment'
   const all = (await navigator.mediaDevices.enumerateDevices()).filter(({ kind }) => kind === 'videoinput')
@@ -30,13 +30,13 @@ interface Chosen {
   hasCamera: boolean
 }
 
-/** What was last chosen on this device, if at this seat: a reload, a second window or a new host switches nothing on. */
+/** Loads the last settings if they belong to this seat, so that a reload, a second window or a change of host never turns a device on. */
 function chosenAt(seatId: string, isQuiet: boolean): Chosen {
   const last = JSON.parse(loadLocal('room') ?? 'null') as Chosen | null
   return last?.seatId === seatId ? last : { seatId, isMuted: isQuiet, hasCamera: true }
 }
 
-/** @param isQuiet many are there already: whoever comes in is muted */
+/** @param isQuiet whether to start muted because the room is crowded */
 export function useDevices(connection: Connection, seatId: string, isQuiet: boolean) {
   const [trouble, setTrouble] = useState<Partial<Record<Device, Trouble | undefined>>>({})
   const [which, setWhich] = useState<Which>('user')
@@ -73,9 +73,9 @@ export function useDevices(connection: Connection, seatId: string, isQuiet: bool
       setWhich(next)
       if (chosen.current.hasCamera) show(camera(next))
     },
-    // Whoever closes the browser's question has changed their mind: there is nothing to say.
+    // Ignore errors: the user may simply have cancelled the browser's prompt.
     share: () => void connection.setPicture(sharedScreen()).catch(() => {}),
-    /** The screen goes first, also where no camera can be opened in its place. */
+    /** Stops sharing first, so that it ends even if the camera cannot be opened. */
     stopSharing() {
       show(null)
       if (chosen.current.hasCamera) show(camera(which))

@@ -1,4 +1,4 @@
-/** The parts of video rooms, fetched when one is drawn: put them inside a `Suspense`. */
+/** Lazy-loaded video room components. Render them inside a `Suspense`. */
 import { lazy } from 'react'
 
 export const Room = lazy(async () => ({ default: (await import('./Room.tsx')).Room }))

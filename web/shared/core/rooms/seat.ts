@@ -1,4 +1,4 @@
-/** A seat in a room: what the platform says of the room, the connection to it, and what is done there. */
+/** A participant's seat in a room: the room state from the server, the media connection, and API calls made from that seat. */
 import { useEffect, useState } from 'react'
 import type { z } from 'zod'
 import type { Operation, ReturnsOf } from '#contract/operation'
@@ -13,24 +13,28 @@ export type RoomNow = z.output<typeof RoomView>
 
 type Given = { params?: Record<string, string>; query?: object; body?: unknown }
 
+/** Adds the seat's ID and secret to an operation's input. */
 export const atSeat = <O extends Operation>({ seatId, key }: Seat, given: Given = {}) =>
   ({ ...given, params: { seatId, ...given.params }, secret: key }) as unknown as Input<O>
 
-/** Somebody in a room, as its parts need it. */
+/** The state that all room components receive. */
 export interface Here {
   seat: Seat
   room: RoomNow
   me: RoomNow['people'][number]
   live: View
   connection: Connection
-  /** Does something at this seat. @returns undefined when it was refused, which the room then says */
+  /**
+   * Calls an operation from this seat.
+   * @returns undefined if it failed, in which case the room shows the error
+   */
   act: <O extends Operation>(operation: O, given?: Given) => Promise<ReturnsOf<O> | undefined>
 }
 
-/** The room says when it has changed; this is for a word that was lost, and for a ring that nobody answers. */
+/** The server pushes changes. Polling covers lost messages and unanswered calls. */
 const lookMilliseconds = 5000
 
-/** Connects for as long as the page shows it. */
+/** Connects to the room while the component is mounted. */
 export function useSeat(seat: Seat) {
   const [line, setLine] = useState<{ connection: Connection; live: View }>()
   const [problem, setProblem] = useState<Problem>()
@@ -40,7 +44,7 @@ export function useSeat(seat: Seat) {
     ...(!isOver && { refetchInterval: lookMilliseconds }),
   })
   const { refetch, error } = request
-  // What is remembered of an earlier visit may say that it has ended.
+  // Ignore cached data from an earlier visit, which may say that the room has ended.
   const room = request.isFetchedAfterMount ? request.data : undefined
   useEffect(() => {
     const connection = joinRoom({
@@ -64,7 +68,7 @@ export function useSeat(seat: Seat) {
   }, [seat, refetch])
   const state = line?.live.state
   useEffect(() => void (state !== 'connecting' && state !== undefined && refetch()), [state, refetch])
-  // Whatever the engine still allows: the platform's word ends it.
+  // Leave when the server says the room is closed to this seat, even if the media engine is still connected.
   const isOut = request.isFetchedAfterMount && (error ? [401, 404].includes(error.status) : room?.state !== 'OPEN')
   const connection = line?.connection
   useEffect(() => void (isOut && connection?.leave()), [isOut, connection])

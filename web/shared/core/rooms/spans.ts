@@ -1,6 +1,6 @@
 import { timeOf } from '../../dates.ts'
 
-/** `19:30–19:52, 20:05–`: from when to when somebody was in one room. A line that came back within a minute makes no gap. */
+/** Formats a participant's times in a room, such as `19:30–19:52, 20:05–`. Gaps shorter than a minute are merged. */
 export function showSpans(spans: readonly { from: string; until: string | null }[]): string {
   const whole: { from: string; until: string | null }[] = []
   for (const { from, until } of spans) {

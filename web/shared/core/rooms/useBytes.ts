@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react'
 import type { Operation } from '#contract/operation'
 import { callForFile, type Input, type Problem } from '../../client.ts'
 
-/** A file as an address for a picture or a player, fetched once: give the component a `key` that changes with the file. */
+/** Fetches a file once and returns an object URL for it. Give the component a `key` that changes with the file. */
 export function useBytes<O extends Operation>(operation: O, input: Input<O>) {
   const [asked, setAsked] = useState({ input })
   const [got, setGot] = useState<{ url?: string; problem?: Problem }>({})

@@ -1,4 +1,7 @@
-/** Choosing a village by tapping: prefecture, county, township, village. A schema without boundaries, so it needs no 审图号. */
+/**
+ * Selects a village by tapping through prefecture, county and township. It is a diagram without boundaries, so it needs no map approval
+ * number (审图号).
+ */
 import { useRef, useState } from 'react'
 import { listChildAreas } from '#contract/directory/areas'
 import { useT } from '../../i18n.ts'
@@ -21,10 +24,13 @@ export function AreaGrid({ onArea }: { onArea: (area: Area) => void }) {
   return <AreaSteps top={{ code: served.code, name: served.shortName }} onStep={(area, isLast) => isLast && onArea(area)} />
 }
 
-/** A brick holds two characters: those before 市 or 州, so 西双版纳 is 版纳, as people say. */
+/** A prefecture tile fits two characters: those before 市 or 州. So 西双版纳 becomes the common short form 版纳. */
 const called = ({ code, name }: Area): string => (placeOf(code) === undefined ? name : name.slice(-3, -1))
 
-/** The way down from any area, and back. @param onStep `isLast`: nothing lies below it */
+/**
+ * Drills down from any area, with breadcrumbs to go back.
+ * @param onStep `isLast` is true if the area has no children
+ */
 export function AreaSteps({ top, onStep }: { top: Area; onStep: (area: Area, isLast: boolean) => void }) {
   const [below, setBelow] = useState<Area[]>([])
   const [last, setLast] = useState<string>()
@@ -34,13 +40,13 @@ export function AreaSteps({ top, onStep }: { top: Area; onStep: (area: Area, isL
   const region = useRegion()
   // In a municipality the districts come first, without the level that only groups them.
   const items = here.code === region?.province.code.padEnd(12, '0') ? region.divisions : data?.items
-  /** @param trail the new way below the top; none for an area that ends it */
+  /** @param trail the new breadcrumbs below `top`; omitted for an area without children */
   function step({ code, name }: Area, trail?: Area[]) {
     setLast(code)
     onStep({ code, name }, trail === undefined)
     if (trail === undefined) return
     setBelow(trail)
-    // The button that was pressed goes away.
+    // Move focus, because the pressed button is about to be removed.
     way.current?.focus()
   }
   return (

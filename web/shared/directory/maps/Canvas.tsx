@@ -1,4 +1,4 @@
-/** A scene with what steers it. It shows everything until somebody moves it or chooses on it; from then on it stays where they left it. */
+/** The map canvas and its controls. It fits the whole scene until the user pans, zooms or picks a point, and then keeps the user's view. */
 import { useCallback, useEffect, useId, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import { baseKinds } from '#contract/directory/maps'
 import type { Outline, Spot } from '#procedures'
@@ -35,7 +35,7 @@ export function Canvas({ label, scene, chosen, onMark, onPick }: CanvasProps) {
     .map((flat) => pixelOf(view, flat))
     .find((pixel) => isInSight(view, pixel))
 
-  // What was typed or loaded may lie out of sight.
+  // Refit the view if a typed or loaded point is outside it.
   const [seen, setSeen] = useState(String(chosen))
   if (seen !== String(chosen)) {
     setSeen(String(chosen))
@@ -62,7 +62,7 @@ export function Canvas({ label, scene, chosen, onMark, onPick }: CanvasProps) {
     [whole, size],
   )
   const gestures = useGestures(canvas, middleOf(view), move, (pixel) => {
-    // Where a spot may be picked too, a mark must be hit more exactly.
+    // Use a smaller hit radius for marks when a tap can also pick a point.
     const hit = scene.marks
       .map((mark) => ({ mark, away: distance(pixelOf(view, mark.at), pixel) }))
       .filter(({ away }) => away < (onPick ? 12 : 22))
@@ -71,7 +71,7 @@ export function Canvas({ label, scene, chosen, onMark, onPick }: CanvasProps) {
     if (onPick) setSteered(view)
     onPick?.(spotAt(view, pixel))
   })
-  // Towards the pin, so that a place can be reached by tapping alone.
+  // Zoom towards the pin, so that any point can be reached by tapping alone.
   const zoom = (factor: number) => move(pin ?? middleOf(view), middleOf(view), factor)
   const { metres, pixels } = scaleBar(view)
   const [length, unit] = metres < 1000 ? [metres, 'meter'] : [metres / 1000, 'kilometer']

@@ -1,4 +1,4 @@
-/** Answers a question for a spot or an outline: by tapping the map, or by typing degrees, which needs no map. */
+/** A form field for a point or an outline. The user taps the map, or types coordinates, which works without a map. */
 import { type ReactNode, useState } from 'react'
 import { groundAsText, groundIn, isEmpty, spotsIn } from '#procedures'
 import { useT } from '../../i18n.ts'
@@ -10,7 +10,10 @@ export interface GroundProps {
   onChange: (value: unknown) => void
 }
 
-/** The rest ties the typed text to the label of its question. @param children further buttons */
+/**
+ * Other props go to the text area and link it to its label.
+ * @param children extra buttons
+ */
 export function GroundField({
   type,
   area,
@@ -22,7 +25,7 @@ export function GroundField({
   const t = useT()
   const [typed, setTyped] = useState('')
   const corners = spotsIn(value)
-  // What is being typed stays as it is typed, as long as it means the answer.
+  // Keep the user's raw text while it still parses to the current value.
   const text = groundAsText(groundIn(type, typed)) === groundAsText(value) ? typed : groundAsText(value)
   return (
     <div className="map-field">

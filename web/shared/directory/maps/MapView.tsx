@@ -1,4 +1,4 @@
-/** The map of phone and console. It asks no address but the platform's; without a network it draws what it was given. */
+/** The map in the phone app and the console. It contacts only this platform's server. Offline, it draws the data passed as props. */
 import { useMemo } from 'react'
 import { getMap } from '#contract/directory/maps'
 import { type Spot, spotsIn } from '#procedures'
@@ -10,9 +10,12 @@ import './map.css'
 
 interface MapViewProps {
   label: string
-  /** Twelve digits of a village, township or county: its grids, sites and base maps are fetched and drawn. */
+  /** The 12-digit code of a village, township or county whose grids, sites and base maps are drawn. */
   area?: string | undefined
-  /** The most urgent first: in a crowd, of those that cover each other only the first is drawn. Those who cannot see the map need them in a list beside it. */
+  /**
+   * Pass the most urgent first: on a crowded map, only the first of overlapping marks is drawn. Also list them beside the map for screen
+   * reader users.
+   */
   marks?: readonly Mark[] | undefined
   onMark?: ((id: string) => void) | undefined
   picked?: Spot | undefined
@@ -21,7 +24,7 @@ interface MapViewProps {
 
 export const MapView = ({ picked, ...rest }: MapViewProps) => <AnswerMap {...rest} answer={picked} />
 
-/** The same with any answer on it: a spot, or an outline, finished or not. */
+/** A map that shows a form answer: a point, or a complete or partial outline. */
 export function AnswerMap({ area, marks, answer, ...rest }: Omit<MapViewProps, 'picked'> & { answer: unknown }) {
   const t = useT()
   const { data, isLoading, isError } = useOperation(getMap, { params: { code: area ?? '' } }, { enabled: area !== undefined })

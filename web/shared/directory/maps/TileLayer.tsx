@@ -1,11 +1,11 @@
-/** The tiles in sight, as pictures under the canvas. They come from the platform's own address; one that does not come leaves plain ground. */
+/** Shows the visible map tiles as images under the canvas. This platform serves them. A tile that fails to load is hidden. */
 import { getTile, tileZooms } from '#contract/directory/maps'
 import { addressOf } from '../../client.ts'
 import { flatAt, pixelOf, type View } from './view.ts'
 
 const tilePixels = 256
 
-/** @param code of the area for which they were given */
+/** @param code the area for which the tiles are configured */
 export function TileLayer({ code, view }: { code: string; view: View }) {
   const z = Math.min(tileZooms.most, Math.round(Math.log2(view.scale / tilePixels)))
   const across = 2 ** z

@@ -1,4 +1,4 @@
-/** Draws a scene, from the ground up: boundaries, grids, names, sites, marks, and what is being chosen. */
+/** Draws a scene in layers, bottom first: boundaries, grids, labels, sites, marks and the current selection. */
 import type { Colours } from '../../tokens.ts'
 import type { Scene } from './scene.ts'
 import { type Flat, isInSight, pixelOf, type View } from './view.ts'
@@ -14,11 +14,11 @@ const shapes = {
   site: new Path2D('M0-9L8-2V7H-8V-2Z'),
   pin: new Path2D('M0 0L-9-16a10.5 10.5 0 1 1 18 0ZM-3-21a3 3 0 1 0 6 0a3 3 0 1 0-6 0Z'),
 }
-/** Marks in sight: up to so many have their names, and from so many on they are small. */
+/** Up to `few` visible marks get labels. More than `crowd` are drawn small. */
 const [few, crowd] = [12, 300]
 const mostNames = 150
 
-/** @param edge its colour; none in a crowd, where it would cost most of the time */
+/** @param edge the stroke colour. Omit it on a crowded map, where strokes take most of the drawing time. */
 function stamp(pen: Pen, shape: Path2D, [x, y]: Flat, size: number, colour: string, edge?: string): void {
   pen.save()
   pen.transform(size, 0, 0, size, x, y)
@@ -28,7 +28,7 @@ function stamp(pen: Pen, shape: Path2D, [x, y]: Flat, size: number, colour: stri
   pen.restore()
 }
 
-/** Of marks that would cover each other, the first. */
+/** Keeps only the first of each group of overlapping marks. */
 function thinned(view: View, marks: Scene['marks']): Scene['marks'] {
   const taken = new Set<number>()
   const cells = view.scale / 8
@@ -48,7 +48,7 @@ function outline(pen: Pen, view: View, rings: readonly Flat[][], colour: string,
   }
 }
 
-/** Writes names in their order, and leaves out each that would cover an earlier one, or stand under a mark. */
+/** Draws labels in order, skipping any that would overlap an earlier label or a mark. */
 function write(pen: Pen, names: readonly { name: string; pixel: Flat }[], letter: number, marks: readonly Flat[]): void {
   const taken = marks.map(([x, y]) => ({ x, y, half: letter / 2 }))
   for (const { name, pixel } of names.slice(0, mostNames)) {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { layOut, mapColumns, mapRows, placeOf, prefectureCodes } from './places.ts'
 
-test('all sixteen prefectures have a place of their own on the map', () => {
+test('all sixteen prefectures have tiles that do not overlap', () => {
   expect(prefectureCodes).toHaveLength(16)
   const taken = new Set<string>()
   for (const code of prefectureCodes) {
@@ -16,7 +16,7 @@ test('all sixteen prefectures have a place of their own on the map', () => {
   }
 })
 
-test('neighbours on the ground are neighbours on the map', () => {
+test('neighbouring prefectures have adjacent tiles', () => {
   const at = (code: string) => placeOf(`${code}00`) ?? { row: 0, column: 0 }
   const touch = (a: string, b: string) => Math.abs(at(a).row - at(b).row) <= 1 && Math.abs(at(a).column - at(b).column) <= 2
   for (const [a, b] of [
@@ -33,7 +33,7 @@ test('neighbours on the ground are neighbours on the map', () => {
   }
 })
 
-test('a county or another province is not a prefecture of the map', () => {
+test('a county or a prefecture of another province has no tile', () => {
   expect(placeOf('532530000000')).toBeUndefined()
   expect(placeOf('510100000000')).toBeUndefined()
 })

@@ -1,9 +1,9 @@
 /**
- * Where each of Yunnan's sixteen prefectures stands on the tile map; other provinces get a generated grid. Rows run north to south and are laid like bricks: every second row is
- * shifted by half a tile, so that neighbours on the map are neighbours on the ground (Pu'er touches Xishuangbanna, Qujing lies below Zhaotong).
+ * Positions of Yunnan's sixteen prefectures on the tile map. Other provinces get a generated grid. Rows run north to south, and every
+ * second row is shifted by half a tile so that adjacent tiles are real neighbours (Pu'er touches Xishuangbanna, Qujing is below Zhaotong).
  */
 
-/** A place on the brick grid: `row` from 1, `column` from 1 in half tiles (a tile is two columns wide). */
+/** A position on the tile grid. `row` and `column` start at 1, and a tile is two columns wide. */
 export interface Place {
   /** The first four digits of the area code. */
   code: string
@@ -15,7 +15,7 @@ export interface Place {
 export const mapColumns = 12
 export const mapRows = 5
 
-/** Prefecture code (first four digits, GB/T 2260) → place; their names are among the words (`screen.place`). */
+/** Tile positions by prefecture code (first four digits, GB/T 2260). */
 const prefectures: Record<string, Omit<Place, 'code'>> = {
   '5334': { row: 1, column: 3 },
   '5306': { row: 1, column: 9 },
@@ -40,14 +40,17 @@ export const prefectureCodes = Object.entries(prefectures)
   .toSorted(([, a], [, b]) => a.row - b.row || a.column - b.column)
   .map(([code]) => code)
 
-/** The place of a prefecture by its area code (any length from four digits), or undefined when the code is none of the sixteen. */
+/** Returns a Yunnan prefecture's tile position by its area code (four or more digits), or undefined for any other area. */
 export function placeOf(areaCode: string): Place | undefined {
   const code = areaCode.slice(0, 4)
   const place = /^\d{4}0*$/.test(areaCode) ? prefectures[code] : undefined
   return place && { code, ...place }
 }
 
-/** Yunnan's prefectures where they lie; any other areas in rows of bricks, in the given order. @param codes area codes without trailing zeros */
+/**
+ * Lays out Yunnan's prefectures geographically, and other areas in staggered rows in the given order.
+ * @param codes area codes without trailing zeros
+ */
 export function layOut(codes: readonly string[]): Place[] {
   if (codes.every((code) => placeOf(code) !== undefined)) return prefectureCodes.flatMap((code) => placeOf(code) ?? [])
   // Every second row is shifted by half a tile and holds one tile less.

@@ -1,4 +1,4 @@
-/** What a map shows, projected and ready to be drawn. */
+/** Projects a map's data into a scene that is ready to draw. */
 import { type getMap, province } from '#contract/directory/maps'
 import type { ReturnsOf } from '#contract/operation'
 import type { Outline, Spot } from '#procedures'
@@ -7,10 +7,10 @@ import { boxOf, flatOf } from './view.ts'
 export interface Mark {
   id: string
   spot: Spot
-  /** Each has a shape too: square, circle, triangle, diamond. */
+  /** Each tone also has its own shape: square, circle, triangle and diamond, in this order. */
   tone: 'ok' | 'wait' | 'late' | 'accent'
   name: string
-  /** For how many it stands. */
+  /** The number of items that this mark represents. */
   count?: number
 }
 
@@ -34,9 +34,9 @@ export function sceneOf(map: ReturnsOf<typeof getMap> | undefined, marks: readon
     ...drawn,
     tilesOf,
     approvals: [...new Set(bases.filter(({ kind }) => kind === 'TILES' || boundaries.length > 0).map(({ approval }) => approval))],
-    /** What is brought into sight. */
+    /** The points that the initial view must include. */
     near: [...shapes.flatMap(({ rings }) => rings.flat()), ...[...drawn.sites, ...drawn.marks].map(({ at }) => at)],
-    /** What is brought into sight when there is nothing else. */
+    /** Used for the initial view if `near` is empty. */
     around: boundaries.length > 0 ? drawn.boundaries.flatMap(({ rings }) => rings.flat()) : tiled,
   }
 }

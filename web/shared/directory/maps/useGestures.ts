@@ -1,17 +1,17 @@
 /**
- * Fingers, mouse and keys on a map. The page keeps its scrolling: one finger that starts up or down scrolls it (map.css), and so does the wheel without
- * Ctrl. One finger that starts sideways moves the map; two move and zoom it.
+ * Touch, mouse and keyboard input for a map. A vertical one-finger swipe (map.css) and the wheel without Ctrl still scroll the page. A
+ * horizontal one-finger swipe pans the map. Two fingers pan and zoom.
  */
 import { type KeyboardEvent, type MouseEvent, type PointerEvent, type RefObject, useEffect, useRef } from 'react'
 import { distance, type Flat } from './view.ts'
 
-/** A finger that has moved further did not tap. */
+/** A pointer that moves further than this is a drag, not a tap. */
 const tapPixels = 8
 const arrows: Record<string, Flat> = { ArrowLeft: [1, 0], ArrowRight: [-1, 0], ArrowUp: [0, 1], ArrowDown: [0, -1] }
 const zooms: Record<string, number> = { '+': 2, '=': 2, '-': 0.5 }
 const pixelIn = ({ nativeEvent }: MouseEvent): Flat => [nativeEvent.offsetX, nativeEvent.offsetY]
 
-/** @returns the handlers of the canvas */
+/** @returns event handlers for the canvas */
 export function useGestures(
   canvas: RefObject<HTMLCanvasElement | null>,
   middle: Flat,
@@ -20,7 +20,7 @@ export function useGestures(
 ) {
   const fingers = useRef(new Map<number, Flat>())
   const dragged = useRef(false)
-  // React's own listeners for these two cannot keep the page from zooming.
+  // React's wheel and touchmove listeners are passive, so they cannot prevent page zoom.
   useEffect(() => {
     const leaving = new AbortController()
     const options = { passive: false, signal: leaving.signal }

@@ -1,4 +1,4 @@
-/** 党小组: what both faces ask when a branch sets up one of its groups. */
+/** Hooks for listing and editing a branch's party groups (党小组), shared by the phone app and the console. */
 import { useState } from 'react'
 import { listGroups, putGroup } from '#contract/directory/groups'
 import type { ReturnsOf } from '#contract/operation'
@@ -13,7 +13,7 @@ export type Group = Branch['items'][number]
 
 export const useGroups = (organisationId: string) => useOperation(listGroups, { params: { organisationId } })
 
-/** Everybody's name, told apart from others who are called the same. */
+/** Returns display names by member ID, with extra detail for members who share a name. */
 function useNames({ people }: Branch): Map<string, string> {
   const localize = useLocalize()
   const t = useT()
@@ -22,7 +22,7 @@ function useNames({ people }: Branch): Map<string, string> {
   )
 }
 
-/** Who leads a group, if anybody does, and who is in it, in words. */
+/** Formats a group's leader, if it has one, and its members. */
 export function useGroupWords(branch: Branch, { id, leaderId }: Group): { led: string | undefined; members: string } {
   const t = useT()
   const names = useNames(branch)
@@ -33,7 +33,10 @@ export function useGroupWords(branch: Branch, { id, leaderId }: Group): { led: s
   }
 }
 
-/** What is being written about one group, or about a new one. @param onDone it is saved, or has ended */
+/**
+ * Manages the form for a new or existing group.
+ * @param onDone called after the group is saved or ended
+ */
 export function useGroupForm(organisationId: string, branch: Branch, group: Group | undefined, onDone: () => void) {
   const t = useT()
   const names = useNames(branch)
@@ -52,7 +55,7 @@ export function useGroupForm(organisationId: string, branch: Branch, group: Grou
   }))
   const { name, memberIds, version } = typed
   const leaderId = memberIds.includes(typed.leaderId) ? typed.leaderId : ''
-  /** Somebody else has changed it since: it is shown as it stands now, beside the sentence that says so. */
+  /** After a version conflict, loads the current group into the form. The conflict message stays visible. */
   async function readAgain() {
     const { items, people } = await call(listGroups, { params: { organisationId } })
     const now = items.find(({ id }) => id === groupId)
@@ -79,7 +82,7 @@ export function useGroupForm(organisationId: string, branch: Branch, group: Grou
     wrong: (field: string) => putting.problem?.of(`body.${field}`),
     memberIds,
     setMemberIds: (ids: string[]) => change({ memberIds: ids }),
-    /** Everybody who may be chosen, with the group they would leave. */
+    /** The selectable members, each labelled with the group they would leave. */
     people: branch.people.map(({ id, groupId: other }) => {
       const from = other === groupId ? undefined : branch.items.find((each) => each.id === other)?.name
       const shown = names.get(id) ?? ''

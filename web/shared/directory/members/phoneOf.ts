@@ -2,7 +2,10 @@ import { useState } from 'react'
 import { revealPhone } from '#contract/directory/members'
 import { useAction } from '../../query.ts'
 
-/** A member's number, opened for one call only; who looked and what for is on record. `phone` is undefined until then, and null where none was left. */
+/**
+ * Reveals a member's phone number when `look` is called. The access and its purpose are audited. `phone` is undefined until then, and null
+ * if the member has none.
+ */
 export function usePhoneOf(organisationId: string, memberId: string, purpose: string) {
   const [phone, setPhone] = useState<string | null>()
   const { run, busy, problem } = useAction(revealPhone)

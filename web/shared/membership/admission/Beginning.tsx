@@ -1,4 +1,4 @@
-/** How an admission begins, from an application or from the roster, and what a superior hands down for it. */
+/** Starts an admission from an application or from the roster. Also shows the quota and application books that a superior allocates. */
 import { useState } from 'react'
 import { joinAdmission, putBooks, putQuota } from '#contract/membership/admission'
 import { openCase } from '#contract/core/cases'
@@ -20,7 +20,7 @@ interface BeginningProps {
   onBegun: (admissionId: string) => void
 }
 
-/** A refusal is said in its form. */
+/** Runs the callbacks if `work` succeeds. Errors are ignored here because the form displays them. */
 async function quietly(work: Promise<unknown>, ...afterwards: (() => void)[]): Promise<void> {
   try {
     await work
@@ -51,7 +51,7 @@ export function Application({ organisationId, face, onBegun }: BeginningProps) {
   )
 }
 
-/** What the record lacks of somebody at each stage. */
+/** The dates that the roster lacks for a person at each stage. */
 const lacks: Readonly<Record<string, readonly string[]>> = {
   APPLICANT: ['appliedOn'],
   ACTIVIST: ['activistOn'],
@@ -59,7 +59,7 @@ const lacks: Readonly<Record<string, readonly string[]>> = {
   PROBATIONARY: ['extendedUntil'],
 }
 
-/** Those of the roster who are on their way and not here yet. */
+/** Lists people on the roster who are being admitted but have no admission case yet, and creates one. */
 export function Joining({ organisationId, face, onBegun, toJoin }: BeginningProps & Pick<Board, 'toJoin'>) {
   const t = useT()
   const joining = useAction(joinAdmission)
@@ -114,7 +114,7 @@ export function Joining({ organisationId, face, onBegun, toJoin }: BeginningProp
   )
 }
 
-/** The quota and the stock of books, and for a superior the forms that change them. */
+/** Shows the admission quota and the stock of application books. A superior can edit them. */
 export function HandedDown({ organisationId, face, quota, books }: Omit<BeginningProps, 'onBegun'> & Pick<Board, 'quota' | 'books'>) {
   const t = useT()
   const { post } = useSession()

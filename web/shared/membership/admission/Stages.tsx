@@ -1,4 +1,4 @@
-/** What branch and person both see: the next step with its days, and the 25 steps. */
+/** Admission components for both the branch and the applicant: the next step with its dates, and the list of 25 steps. */
 import { stepMarks } from '#contract/membership/admission'
 import { useT } from '../../i18n.ts'
 import { type Admission, dayShown, stepInWords } from './translations.ts'
@@ -31,7 +31,7 @@ export function NextStep({ next }: { next: NonNullable<Admission['next']> }) {
   )
 }
 
-/** The stage in which they stand is open. */
+/** Lists the steps by stage, with the current stage expanded. */
 export function Stages({ stages }: Pick<Admission, 'stages'>) {
   const t = useT()
   return (

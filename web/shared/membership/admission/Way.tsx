@@ -1,4 +1,4 @@
-/** The way of one person, for branch and committee: what comes next with its form, what else may be done, the papers, the steps. */
+/** One person's admission progress, for the branch and the committee: the next step's form, other actions, documents and steps. */
 import { useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { getAdmissionFile, motions as motionNames, paperMarks, putOnAgenda } from '#contract/membership/admission'
@@ -44,7 +44,7 @@ export function Way({ admission, face }: WayProps) {
   )
 }
 
-/** What it waits for stands open when the page is. After a step the next does not, so that a second tap takes none. */
+/** The pending step's form is open on page load. After a step, the next form stays closed so that a double tap cannot submit it. */
 function Acts({ admission, face }: WayProps) {
   const t = useT()
   const queries = useQueryClient()
@@ -65,7 +65,7 @@ function Acts({ admission, face }: WayProps) {
     try {
       await taking.run({ params: { organisationId, caseId, entryId }, body: { step: taken, answers, seen } })
     } catch {
-      // Said in the form. Somebody else may have been quicker: what holds now is shown.
+      // The form shows the error. Refetch, because another user may have taken the step first.
       return queries.invalidateQueries()
     }
     clear()
@@ -123,7 +123,7 @@ function Acts({ admission, face }: WayProps) {
 
 const answered = (key: string, value: string): CompiledCondition => ['==', ['.', ['id', 'answers'], key], ['value', value]]
 
-/** @param isNext the step waits for a meeting; otherwise one may only be asked to cancel a probation */
+/** @param isNext whether the next step needs a meeting. If not, the only possible motion is to cancel a probation. */
 function Meeting({ admission, meeting, face, isNext }: WayProps & { meeting: NonNullable<Admission['meeting']>; isNext: boolean }) {
   const t = useT()
   const putting = useAction(putOnAgenda)

@@ -26,7 +26,7 @@ export interface FormProps {
   problem: Problem | null
   onSend: (answers: Answers, clear: () => void) => void
   onClose?: () => void
-  /** Whose members may be named. */
+  /** The organisation whose members can be selected. */
   organisationId?: string
 }
 

@@ -1,4 +1,4 @@
-/** The dues of one member as they and their fee clerk read them: the sum explained, the months, the entries. */
+/** A member's dues, as shown to the member and the dues clerk: the calculation, the monthly status and the ledger entries. */
 import type { ReactNode } from 'react'
 import type { z } from 'zod'
 import { categories, type DuesAccount, type DuesEntry, type DuesPublication, entryKinds, uses, ways } from '#contract/membership/dues'
@@ -71,7 +71,10 @@ export function Months({ account }: { account: Account }) {
   ))
 }
 
-/** @param named with whose each is @param renderActs what can be done with one */
+/**
+ * @param named whether to show the member's name on each entry
+ * @param renderActs renders an entry's actions
+ */
 export function Entries({
   entries,
   named = false,
@@ -112,6 +115,7 @@ export function Entries({
   )
 }
 
+/** Shows an organisation's published yearly dues statement. */
 export function Published({ year, children }: { year: z.output<typeof DuesPublication>; children?: ReactNode }) {
   const t = useT()
   const language = useLanguage()

@@ -1,4 +1,4 @@
-/** 核定: what is known stands filled in, and the sum is explained while it is typed. */
+/** Dues assessment (核定). Known values are prefilled, and the calculation updates as the clerk types. */
 import { useState } from 'react'
 import { categories, putAssessments } from '#contract/membership/dues'
 import {
@@ -31,7 +31,7 @@ const typedOf = ({ category, fen, from }: NonNullable<Payer['proposed']>): Typed
   from,
 })
 
-/** What is sent of it; undefined until it can be. */
+/** Converts form input to a request item, or undefined while it is invalid. */
 function itemOf({ category, amount, from }: Typed, when: RuleContext) {
   if (category === '') return undefined
   const item = { category, fen: fenOf(amount) ?? null, from }
@@ -80,7 +80,7 @@ function Fields({ typed, onChange }: { typed: Typed; onChange: (typed: Typed) =>
   )
 }
 
-/** Everybody who is not assessed this year. */
+/** Assesses all members who have no assessment for this year. */
 export function Assess({ book, organisationId, onDone }: InBook & { onDone: () => void }) {
   const t = useT()
   const when = useWhen()
@@ -130,7 +130,7 @@ export function Assess({ book, organisationId, onDone }: InBook & { onDone: () =
   )
 }
 
-/** Within the year, with a reason. */
+/** Changes one member's assessment during the year, with a reason. */
 export function Reassess({ account, organisationId }: { account: Account; organisationId: string }) {
   const t = useT()
   const { category = null, fen = null } = account.assessments[0] ?? {}

@@ -1,4 +1,4 @@
-/** 党费账 of the organisation of one's post. Which part is shown stands in the address, so that a task leads to it. */
+/** The dues ledger (党费账) of the current post's organisation. The active tab is in the URL so that tasks can link to it. */
 import { useState } from 'react'
 import { useLocation, useSearch } from 'wouter'
 import { getAccount, getBook, getLedger, getPublicationPaper, publishYear, putClerks } from '#contract/membership/dues'
@@ -110,7 +110,7 @@ function Clerks({ book: { officers, arranges, day }, organisationId }: InBook) {
   )
 }
 
-/** Who has paid until when: for the officers of the branch, and nobody else. */
+/** Shows how far each member has paid. Only the branch's officers may see this. */
 function People({ book, onOpen }: InBook & { onOpen?: (memberId: string) => void }) {
   const t = useT()
   const when = useWhen()

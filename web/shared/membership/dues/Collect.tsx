@@ -1,4 +1,4 @@
-/** 收党费: tick whoever has paid. Nobody is ticked beforehand, since nobody pays for another. */
+/** Dues collection (收党费): the clerk ticks each member who paid. No member is preselected, because members must pay their own dues. */
 import { useState } from 'react'
 import { putCollection, ways } from '#contract/membership/dues'
 import type { ReturnsOf } from '#contract/operation'
@@ -28,7 +28,7 @@ export function Collect({ book, organisationId, gatheringId }: InBook & { gather
     const body = {
       items: chosen.map(({ payer: { memberId }, fen }) => ({ memberId, until, fen })),
       way: said('way') as 'CASH',
-      // Today is the server's: the clock of a phone may be wrong.
+      // Let the server decide today's date, because the phone's clock may be wrong.
       on: said('on') === when.on ? undefined : said('on'),
       reason: said('reason') || undefined,
       through: isBrought ? { ...brought, ownMoney: true as const } : undefined,

@@ -1,4 +1,4 @@
-/** The money of a book: what is to be remitted, what has come from below and above, what was used, and each entry with its paper. */
+/** A ledger's funds: amounts to remit, receipts from lower and higher organisations, spending, and each entry with its voucher. */
 import { getBankFile, getReceipt, putBankAccount, putEntry, uses } from '#contract/membership/dues'
 import type { BodyIn } from '#contract/operation'
 import { fenOf, inYuan } from '#rules'
@@ -12,7 +12,7 @@ import { yuan } from './translations.ts'
 
 type Said = (name: string) => string
 
-/** Sends what `bodyOf` makes of the fields as an entry. `fen` is what the field of that name says. */
+/** Creates a submit handler that posts a ledger entry. `bodyOf` receives the `fen` field in 分 and a reader for the other fields. */
 export const writing =
   (organisationId: string, bodyOf: (fen: number, said: Said) => BodyIn<typeof putEntry>) => (said: Said, entryId: string) =>
     call(putEntry, { params: { organisationId, entryId }, body: bodyOf(fenOf(said('fen')) ?? 0, said) })
@@ -147,7 +147,7 @@ function BankAccount({ book: { account }, organisationId }: InBook) {
   )
 }
 
-/** So many that are settled stand below those that wait; the others are in the ledger. */
+/** How many settled remittances to show below the pending ones. The rest are in the ledger. */
 const mostSettled = 3
 
 function Remittances(props: { rows: Book['remitted']; organisationId: string; isIncoming?: boolean; hasAccount?: boolean }) {

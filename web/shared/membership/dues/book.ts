@@ -12,7 +12,7 @@ export interface InBook {
   organisationId: string
 }
 
-/** 王伟, or 王伟（1962年生）where there are two. */
+/** Returns 王伟, or 王伟（1962年生）if two members share the name. */
 export const nameOf = ({ name, apart }: Payer): string =>
   apart === null ? name : translate('dues.apart', { name, apart: translate(apart) })
 

@@ -1,7 +1,7 @@
 import { holds, isCommittee } from '#contract/roles'
 import type { Post } from '../../session.tsx'
 
-/** May dues be collected at this gathering, in this post? The page of the book says who its clerk is. */
+/** Returns whether this post may collect dues at this gathering. The ledger page then shows who the clerk is. */
 export const collectsAt = (post: Post | null, { organisationId, state }: { organisationId: string; state: string }): boolean =>
   post?.organisationId === organisationId &&
   holds(post.role, 'keep:dues', true) &&

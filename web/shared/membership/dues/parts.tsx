@@ -1,4 +1,4 @@
-/** What the pages of the dues are put together from, on the phone and on the console alike. */
+/** Form components for the dues pages in both apps. */
 import { type ReactNode, useState } from 'react'
 import type { Operation } from '#contract/operation'
 import { callForFile, type Input, type Problem } from '../../client.ts'
@@ -18,7 +18,7 @@ export function Refused({ problem }: { problem: Problem | null }) {
 
 interface AskProps {
   label: string
-  /** In a form that reads its own fields; otherwise `onChange` is told. */
+  /** The name of an uncontrolled field. For a controlled field, pass `onChange` instead. */
   name?: string
   value?: string
   onChange?: (value: string) => void
@@ -62,13 +62,16 @@ export function Ask({ label, name, value, onChange, options, type, optional = fa
 interface SendingProps {
   act: string
   ready?: boolean
-  /** @param said what stands in the field of a name @param id the same until it was taken, so that sending twice writes once */
+  /**
+   * Submits the form. The first argument reads a field by name. `id` stays the same until the request succeeds, which makes retries
+   * idempotent.
+   */
   send: (said: (name: string) => string, id: string) => Promise<unknown>
   onDone?: () => void
   children?: ReactNode
 }
 
-/** Fields, and the button that sends them. */
+/** A form with a submit button labelled `act`. */
 export function Sending({ act, ready = true, send, onDone, children }: SendingProps) {
   const [id, setId] = useState(newId)
   const { run, busy, problem } = useAsyncAction((fields: FormData) => send((name) => (fields.get(name) as string | null)?.trim() ?? '', id))
@@ -93,7 +96,7 @@ export function Sending({ act, ready = true, send, onDone, children }: SendingPr
   )
 }
 
-/** What is seldom needed: its fields are there once it is opened, and it closes when they are taken. */
+/** A collapsed form for rare actions. It renders its fields when opened and closes after a successful submit. */
 export function Seldom({ title, ...sending }: SendingProps & { title: string }) {
   const [open, setOpen] = useState(false)
   return (
@@ -104,7 +107,10 @@ export function Seldom({ title, ...sending }: SendingProps & { title: string }) 
   )
 }
 
-/** A file, by one press. @param of what tells it from others of its name, for those who listen */
+/**
+ * A button that downloads a file.
+ * @param of extra text for screen readers, to distinguish buttons with the same label
+ */
 export function Take<O extends Operation>(props: { words: string; of?: string; operation: O; input: Input<O> }) {
   const { words, of, operation, input } = props
   const { take, taking, problem } = useFile<true>(() => callForFile(operation, input))

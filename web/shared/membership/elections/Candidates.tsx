@@ -1,4 +1,7 @@
-/** Candidates are named by the organisation and approved by its superior, together with those who are not to be expected. */
+/**
+ * Forms in which an organisation nominates candidates and its superior approves them. Both also cover members to exclude from the expected
+ * attendance.
+ */
 import { useState } from 'react'
 import { electedOffices, exclusionReasons } from '#contract/membership/elections'
 import { leastCandidates, type Slate, slateAmiss, type RuleContext } from '#rules'

@@ -1,4 +1,4 @@
-/** 计票单: the tellers' numbers are typed, and every sum follows them. Votes against are what is left. */
+/** The tally sheet (计票单). Totals update as the tellers' numbers are entered. Votes against are calculated as the remainder. */
 import { useState } from 'react'
 import { judgeCount, type Round, type Sitting, toWin, type RuleContext } from '#rules'
 import { useLocalize, useT } from '../../i18n.ts'
@@ -12,7 +12,7 @@ interface CountingProps {
   round: Round
   sitting: Sitting
   when: RuleContext
-  /** Under which what is typed is kept on this device. */
+  /** The key of the draft on this device. */
   draft: string
   sending: Sending
 }
@@ -41,7 +41,7 @@ export function Counting({ election: { names, day }, round, sitting, when, draft
   const tally = { ...papers, votes: votes.filter(({ memberId, agree }) => agree > 0 || round.candidates.includes(memberId)) }
   const { isVoid, amiss, lines, sums } = judgeCount(round, sitting, tally, when)
   const isWhole = shown.returned !== '' && round.candidates.every((id) => (typed[id] ?? '') !== '')
-  // What only all numbers together can tell is not said before they are there.
+  // Hide errors about the totals until all numbers are entered.
   const fault = shown.returned === '' || (amiss?.field === 'votes' && !isWhole) ? undefined : amiss
   return (
     <Form

@@ -1,4 +1,4 @@
-/** Beside the case of an election: what comes next, who stands, what was counted, and the papers. */
+/** The election section of a case page: next step, candidates, tallies and documents. */
 import type { ComponentType } from 'react'
 import { getCaseFile } from '#contract/core/caseDocuments'
 import { dropOutReasons, exclusionReasons, getElection, getElectionPaper } from '#contract/membership/elections'
@@ -22,7 +22,7 @@ interface PartProps {
   PlaceLink: ComponentType<PlaceLinkProps>
 }
 
-/** Read anew after each step, whoever took it. */
+/** Remounts, and so refetches, after any user takes a step. */
 export const ElectionPart = (props: PartProps) => <Part key={props.whole.entries.length} {...props} />
 
 function Part({ organisationId, whole, PlaceLink }: PartProps) {

@@ -1,4 +1,4 @@
-/** 请示: filled in from the term and the committee that are on record. */
+/** The request to hold an election (请示), prefilled from the current term and committee. */
 import { useEffect, useState } from 'react'
 import { openCase } from '#contract/core/cases'
 import { getElectionOutlook } from '#contract/membership/elections'
@@ -14,7 +14,7 @@ import './translations.ts'
 
 interface RequestProps {
   organisationId: string
-  /** Leads to the election, once there is one. */
+  /** Navigates to the election case once it exists. */
   onOpened: (caseId: string) => void
 }
 
@@ -28,7 +28,7 @@ export function ElectionRequest({ organisationId, onOpened }: RequestProps) {
   return data.runningId === null ? <Asking organisationId={organisationId} outlook={data} /> : <Loading />
 }
 
-/** Time for two replies and for talking about candidates. */
+/** Leaves time for two replies from the superior and for discussing candidates. */
 const usualDaysAhead = 30
 
 function Asking({ organisationId, outlook }: { organisationId: string; outlook: ReturnsOf<typeof getElectionOutlook> }) {

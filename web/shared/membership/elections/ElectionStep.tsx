@@ -1,4 +1,4 @@
-/** The steps of an election that have forms of their own. */
+/** The election steps that have custom forms. */
 import { type ComponentType, useEffect, useState } from 'react'
 import { takeStep } from '#contract/core/cases'
 import { dropOutReasons, getElection } from '#contract/membership/elections'
@@ -28,7 +28,7 @@ interface StepProps {
 export function ElectionStep({ organisationId, whole, step, PlaceLink, onDone }: StepProps) {
   const localize = useLocalize()
   const { accountId } = useSession().me
-  // What was typed is typed upon what was seen then.
+  // Remember the entry count at the time the form opened, so that the server can detect concurrent changes.
   const [{ entryId, seen }] = useState(() => ({ entryId: newId(), seen: whole.entries.length }))
   const [on, setOn] = useState<string>()
   const params = { organisationId, caseId: whole.id }
@@ -38,7 +38,7 @@ export function ElectionStep({ organisationId, whole, step, PlaceLink, onDone }:
     { keep: true, staleTime: 0, ...(step.form === 'sitting' && { refetchInterval: 5000 }) },
   )
   const { run, busy, problem } = useAction(takeStep)
-  // This step or another has been taken: what holds now is read first.
+  // Close the form once any step is taken, so that the user sees the new state first.
   useEffect(() => void (whole.entries.length !== seen && onDone()), [whole.entries.length, seen, onDone])
   const election = request.data
   if (election === undefined) return request.error ? <Failed problem={request.error} retry={() => void request.refetch()} /> : <Loading />
@@ -47,7 +47,7 @@ export function ElectionStep({ organisationId, whole, step, PlaceLink, onDone }:
     try {
       await run({ params: { ...params, entryId }, body: { step: step.step, answers, seen } })
     } catch {
-      // Said above the button.
+      // The form shows the error above its button.
       return
     }
     keepDraft(accountId, draft, null)
@@ -65,7 +65,7 @@ export function ElectionStep({ organisationId, whole, step, PlaceLink, onDone }:
   if (step.form === 'leaving') return <Leaving {...shared} />
   if (step.form === 'sitting')
     return <Meeting {...shared} on={on ?? election.day.on} onDay={setOn} PlaceLink={PlaceLink} at={whole.organisationId ?? ''} />
-  // Once it is sent, the next ballot is not shown in its place.
+  // After submission, do not show the next round's form in its place.
   return round === null || sitting === null || whole.entries.length !== seen ? (
     <Loading />
   ) : (
@@ -79,7 +79,7 @@ interface FormProps {
   sending: Sending
 }
 
-/** Heads are counted: from the roll of the day's gathering, else by pressing those who have not come. */
+/** Counts attendance from that day's roll call or, if there is no gathering, from the absentees that the user selects. */
 function Meeting({
   election,
   when,
@@ -143,7 +143,7 @@ function Meeting({
   )
 }
 
-/** 委员分工 goes up with the report. */
+/** Assigns committee duties (委员分工), which are submitted with the result report. */
 function Reporting({ election, sending }: FormProps) {
   const t = useT()
   const { course, names, obstacles } = election
@@ -155,7 +155,7 @@ function Reporting({ election, sending }: FormProps) {
     office === 'MEMBER' && ids.lastIndexOf(memberId) === ids.indexOf(memberId) ? [memberId] : [],
   )
   const duties = plain.flatMap((memberId) => (roles[memberId] ? [{ memberId, role: roles[memberId] }] : []))
-  // Between the two who lead and the plain member.
+  // Skip the secretary, the deputy and the ordinary member.
   const offered = seatRoles.slice(2, -1)
   return (
     <Form {...sending} answers={obstacles.length > 0 ? null : { duties }}>

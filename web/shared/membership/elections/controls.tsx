@@ -1,10 +1,10 @@
-/** The few controls of an election's forms, the same under a thumb and on a keyboard. */
+/** Form controls for elections, usable by both touch and keyboard. */
 import { type KeyboardEvent, type ReactNode, useState } from 'react'
 import type { LocalizedText } from '#rules'
 import type { Problem } from '../../client.ts'
 import { useLocalize, useT } from '../../i18n.ts'
 
-/** Enter goes on to the next number that is still empty. */
+/** On Enter, moves focus to the next empty required field. */
 function moveOn(event: KeyboardEvent<HTMLInputElement>): void {
   if (event.key !== 'Enter') return
   event.preventDefault()
@@ -15,7 +15,7 @@ function moveOn(event: KeyboardEvent<HTMLInputElement>): void {
 
 interface FigureProps {
   label: string
-  /** Whose it is, for those who hear the page. */
+  /** The candidate's name, for screen readers. */
   of?: string | undefined
   value: string
   onChange: (value: string) => void
@@ -64,10 +64,10 @@ interface ChoosingProps {
   names: Readonly<Record<string, string>>
 }
 
-/** So many names are read at a glance; more are searched. */
+/** With more names than this, a search box is shown. */
 const mostShown = 50
 
-/** Several of some people, kept in the order in which they were pressed. */
+/** A multi-select that keeps the order of selection. */
 export function Some({
   label,
   ids,
@@ -111,7 +111,7 @@ export function Some({
   )
 }
 
-/** One of a list; empty is none. */
+/** A single select. An empty string means no selection. */
 export function One({
   label,
   ids,
@@ -135,7 +135,7 @@ export function One({
   )
 }
 
-/** The arithmetic, as it follows what is typed. */
+/** Shows calculation messages in a live region as the user types. */
 export function Sums({ sums, isBad = false }: { sums: readonly (LocalizedText | undefined)[]; isBad?: boolean }) {
   const localize = useLocalize()
   return (
@@ -159,7 +159,7 @@ export interface Sending {
   send: (answers: Record<string, unknown>) => void
 }
 
-/** @param answers null while what is typed cannot be sent, which the form says */
+/** @param answers null while the input is invalid, which disables the submit button */
 export function Form({
   act,
   busy,

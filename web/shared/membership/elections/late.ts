@@ -1,4 +1,4 @@
-/** The pages of an election are fetched when one is opened. */
+/** Lazy-loaded election components. */
 import { lazy } from 'react'
 
 const pages = () => import('./pages.ts')
@@ -7,6 +7,6 @@ export const ElectionPart = lazy(async () => ({ default: (await pages()).Electio
 export const ElectionRequest = lazy(async () => ({ default: (await pages()).ElectionRequest }))
 export const ElectionStep = lazy(async () => ({ default: (await pages()).ElectionStep }))
 
-/** Is this step asked for by `ElectionStep`? */
+/** Returns whether `ElectionStep` provides this step's form. */
 export const isElectionStep = (procedure: string, { form }: { form: string | null }): boolean =>
   procedure === 'election' && ['slate', 'consent', 'sitting', 'tally', 'duties', 'leaving'].includes(form ?? '')

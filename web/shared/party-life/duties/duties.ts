@@ -1,4 +1,4 @@
-/** Duties of a branch as its first page shows them: which are open, which first, and what gathering meets them. */
+/** A branch's duties for the home page: which are open, their priority, and which gathering would meet each. */
 import type { z } from 'zod'
 import type { Duty as DutyShape } from '#contract/party-life/duties'
 import type { GatheringRow as RowShape } from '#contract/party-life/meetings'
@@ -8,7 +8,7 @@ import { dayOf } from '../../dates.ts'
 export type Duty = z.output<typeof DutyShape>
 type GatheringRow = z.output<typeof RowShape>
 
-/** A gathering as the rules look at it, and the row it was. */
+/** A gathering in the form that the rules need, with its original row. */
 interface Planned {
   title: string
   state: string
@@ -17,7 +17,7 @@ interface Planned {
   row: GatheringRow
 }
 
-/** The cheapest way to meet a duty that a gathering meets; undefined for the others. */
+/** Suggests the easiest way to meet a duty. Returns undefined for duties that no gathering meets. */
 export function wayOf(duty: Duty, gatherings: readonly GatheringRow[], now: string): Way<Planned> | undefined {
   const { kind, period, periodStart, periodEnd } = duty
   if (kind === null || period === '-') return undefined
@@ -31,17 +31,16 @@ export function wayOf(duty: Duty, gatherings: readonly GatheringRow[], now: stri
   return cheapestWay({ kind, periodStart, periodEnd }, planned, now)
 }
 
-/** Met by the review itself, which has pages of its own, and by no gathering alone. What was missed is over. */
+/** Returns whether a duty is met by the annual review, which has its own pages, rather than by a gathering. Missed duties are excluded. */
 export const isReview = ({ kind, state }: Duty): boolean => kind === 'DEMOCRATIC_REVIEW' && state !== 'MISSED'
 
-/** Met by an election: the term ends, or a committee or a secretary is lacking. */
+/** Returns whether a duty is met by an election: the term is ending, or the branch lacks a committee or a secretary. */
 export const isElection = ({ ruleId }: Duty): boolean => ['ORG-TERM-REMIND', 'ORG-COMMITTEE-MIN', 'ORG-NO-COMMITTEE'].includes(ruleId)
 
 const isOpen = (duty: Duty) => duty.state === 'DUE_SOON' || duty.state === 'MISSED'
 
 /**
- * Open duties, most urgent first: what can still be done in time, nearest end first; then what was missed, latest first;
- * what is already under way comes last.
+ * Lists open duties by urgency: those due soon (earliest deadline first), then missed ones (latest first), then those already in progress.
  */
 export function urgent(duties: readonly Duty[], gatherings: readonly GatheringRow[], now: string): Duty[] {
   const goesOn = (duty: Duty) => ['CONFIRM', 'UNDER_WAY'].includes(wayOf(duty, gatherings, now)?.how ?? '')

@@ -5,18 +5,21 @@ import { periodInYear } from '../../period.ts'
 
 type Named = Pick<Duty, 'ruleName' | 'kind'>
 
-/** A duty in short: the kind of gathering that meets it; where none does, the rule's own words. */
+/** Returns a duty's short name: the kind of gathering that meets it, or else the rule's name. */
 export const dutyName = ({ ruleName, kind }: Named, t: ReturnType<typeof useT>): string =>
   kind === null ? ruleName : t(segmentKinds.words[kind])
 
-/** 2026年9月的主题党日没有办成。 Or, while there is time: 还没有办。 @param today `YYYY-MM-DD` */
+/**
+ * Formats an unmet duty, such as 2026年9月的主题党日没有办成。 Before the deadline it ends in 还没有办。
+ * @param today `YYYY-MM-DD`
+ */
 export const lackInWords = (duty: Named & { period: string; periodEnd: string }, today: string, t: ReturnType<typeof useT>): string =>
   t(duty.periodEnd < today ? 'shared.lacking.since' : 'shared.lacking.yet', {
     period: periodInYear(duty.period, t),
     name: dutyName(duty, t),
   })
 
-/** What a duty is called: the rule's own words, which are Chinese; in another language what meets it, where a gathering does. */
+/** Returns a function that names a duty. Rule names exist only in Chinese, so other languages use the kind of gathering where possible. */
 export function useRuleName(): (of: Named) => string {
   const t = useT()
   const language = useLanguage()

@@ -1,11 +1,13 @@
-/** A verdict on a pass, to be read at arm's length in the sun: a shape, a few characters, the sentence, what to do now, and whose pass it is. */
+/**
+ * The result of a pass check, readable at arm's length in sunlight: an icon, a short title, an explanation, the next step and the holder.
+ */
 import type { ReactNode } from 'react'
 import { ageInWords, type Outcome, type Verdict } from '#pass'
 import { showDay } from '../../dates.ts'
 import { useLanguage, useLocalize, useT } from '../../i18n.ts'
 import './verdict.css'
 
-/** `good` let in · `look` let in, and look at something · `again` show it again · `stop` not good. Each has a shape of its own. */
+/** `good`: admit. `look`: admit after an extra check. `again`: ask to see the pass again. `stop`: invalid. Each has its own icon shape. */
 export type Tone = 'good' | 'look' | 'again' | 'stop'
 
 const tones: Record<Outcome, Tone> = {
@@ -55,12 +57,12 @@ const shapes: Record<Tone, ReactNode> = {
   ),
 }
 
-/** Seconds that nobody counts. */
+/** A list younger than this many seconds is described as current. */
 const justNow = 60
 
 interface VerdictCardProps {
   verdict: Verdict
-  /** Buttons under it. */
+  /** Buttons at the bottom of the card. */
   children?: ReactNode
 }
 
@@ -102,13 +104,13 @@ interface JudgedProps {
   outcome: string
   title: string
   sentence: string
-  /** What to do now. */
+  /** The instruction for the user's next step. */
   next: string
   facts: readonly [name: string, value: string][]
   children?: ReactNode
 }
 
-/** The card itself, whatever was judged. */
+/** The card's layout, reusable for any kind of verification. */
 export function Judged({ tone, outcome, title, sentence, next, facts, children }: JudgedProps) {
   const t = useT()
   return (

@@ -1,24 +1,24 @@
 /**
- * The trust bundle on this device: what was kept is there at once, also without a network; a newer one takes its place when there is one.
- * Public data only, the same for everybody. Where it is used it comes with a page that is loaded late.
+ * The trust bundle for pass verification. The cached copy is available immediately, even offline, and is replaced when a newer one is
+ * fetched. It contains only public data. The pages that use it are lazy-loaded.
  */
 import { useEffect, useSyncExternalStore } from 'react'
 import { openTrust, type Trust } from '#pass'
 
 const address = '/pass/trust'
 const storeName = 'pass trust'
-/** A page that stays open asks this often: a lost phone is known at every door within a quarter of an hour, where there is a network. */
+/** An open page refreshes this often, so every online verifier learns of a lost phone within 15 minutes. */
 const renewMilliseconds = 15 * 60_000
 
-/** `LOADING` not known yet · `READY` · `NONE` nothing was ever fetched here · `INSECURE` the page is not served securely, so nothing can be checked. */
+/** `NONE`: no bundle has ever been fetched. `INSECURE`: the page is not a secure context, so passes cannot be verified. */
 export type TrustState = 'LOADING' | 'READY' | 'NONE' | 'INSECURE'
 
 export interface KeptTrust {
   state: TrustState
   trust: Trust | null
-  /** Is a newer one being asked for right now? */
+  /** Whether a refresh is running. */
   renewing: boolean
-  /** When the platform was last reached, this time the page is open; null when it was not. */
+  /** The time of the last successful refresh since the page opened, or null. */
   renewedAt: Date | null
 }
 
@@ -30,14 +30,14 @@ function set(change: Partial<KeptTrust>): void {
   for (const listener of listeners) listener()
 }
 
-/** Older than what is here already? A cache on the way may answer with yesterday's. */
+/** Detects a stale bundle, which an intermediate cache may return. */
 const isOlder = (one: Trust, other: Trust | null): boolean => (one.asOf?.getTime() ?? 0) < (other?.asOf?.getTime() ?? 0)
 
 async function store(): Promise<Cache | undefined> {
   try {
     return await caches.open(storeName)
   } catch {
-    // A browser that keeps nothing still checks as long as the page is open.
+    // Without storage, verification still works while the page is open.
     return undefined
   }
 }
@@ -52,7 +52,7 @@ async function readKept(): Promise<void> {
   }
 }
 
-/** Asks the platform for the bundle of now. What it answers is opened before it takes the place of the one before. */
+/** Fetches the current bundle. It replaces the cached one only if it is valid and not older. */
 export async function renewTrust(): Promise<void> {
   if (kept.renewing || kept.state === 'INSECURE') return
   set({ renewing: true })
@@ -67,7 +67,7 @@ export async function renewTrust(): Promise<void> {
     }
     set({ renewing: false, renewedAt: new Date(), state: 'READY' })
   } catch {
-    // Without a network, or with an answer that does not open: the one before stays.
+    // If offline or the response is invalid, keep the previous bundle.
     set({ renewing: false, state: kept.trust === null ? 'NONE' : 'READY' })
   }
 }
@@ -92,7 +92,7 @@ function subscribe(listener: () => void): () => void {
   return () => listeners.delete(listener)
 }
 
-/** The bundle of this device, loaded when it is first asked for and renewed by itself. */
+/** Returns the trust bundle. It loads on first use and refreshes automatically. */
 export function useTrust(): KeptTrust {
   useEffect(start, [])
   return useSyncExternalStore(subscribe, () => kept)

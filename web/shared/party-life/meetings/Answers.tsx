@@ -1,11 +1,11 @@
-/** Who will come, as they have said it. Whether somebody has seen the notice is not known here and nowhere else. */
+/** Shows members' replies to a meeting notice. The platform does not track who has seen the notice. */
 import type { z } from 'zod'
 import { type AttendanceRow, leaveReasons } from '#contract/party-life/meetings'
 import { useT } from '../../i18n.ts'
 
 interface AnswersProps {
   roster: readonly z.infer<typeof AttendanceRow>[]
-  /** The heading that belongs here. */
+  /** The heading level to use. */
   heading: 'h2' | 'h3'
   className?: string
 }

@@ -1,4 +1,4 @@
-/** A voice note that belongs to a gathering, fetched when somebody wants to hear it. */
+/** Plays a gathering's voice note. The file is fetched when the user presses the button. */
 import { useEffect, useState } from 'react'
 import { getGatheringFile } from '#contract/party-life/meetings'
 import { callForFile } from '../../client.ts'
@@ -6,7 +6,7 @@ import { useT } from '../../i18n.ts'
 
 interface VoiceProps {
   of: { organisationId: string; gatheringId: string; fileId: string }
-  /** Whose voice it is. */
+  /** The speaker's name. */
   name: string
 }
 

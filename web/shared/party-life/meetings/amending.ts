@@ -1,4 +1,4 @@
-/** What of a confirmed record can be corrected, and what stands there now: the same on phone and console. */
+/** The form for amending a confirmed record, shared by the phone app and the console. */
 import { attendanceStates } from '#contract/party-life/meetings'
 import { amendable } from '#contract/party-life/record'
 import { dayOf, endAt, momentAt, timeOf } from '../../dates.ts'
@@ -9,16 +9,16 @@ import { type Answers, among, type Questions } from '../../questions.ts'
 
 type Field = (typeof amendable)[number]
 
-/** What one may have been at a gathering that is over. */
+/** The attendance states that an amendment can set. */
 const wasThere = ['PRESENT_ONSITE', 'PRESENT_ONLINE', 'LEAVE', 'ABSENT'] as const satisfies readonly (typeof attendanceStates)[number][]
 
 export interface Typed {
   id: string
-  /** `minutes`, or with the item it is about: `agenda:<item>`. */
+  /** The field to amend, such as `minutes`, or a field and an item ID, such as `agenda:<item>`. */
   what: string
-  /** The member, for attendance. */
+  /** The member's ID, when amending attendance. */
   of: string
-  /** A text, `HH:MM`, or a state of the roll. */
+  /** The new value: text, `HH:MM` or an attendance state. */
   new: string
   agree: number
   against: number
@@ -28,7 +28,7 @@ export interface Typed {
 
 type Standing = Pick<Typed, 'new' | 'agree' | 'against' | 'abstain'>
 
-/** What stands in the record now. */
+/** Returns the field's current value in the record. */
 function standing(gathering: Gathering, what: string, of: string): Standing {
   const [field, item] = what.split(':')
   const { agree = 0, against = 0, abstain = 0 } = gathering.resolutions.find(({ itemId }) => itemId === item) ?? {}
@@ -45,7 +45,7 @@ function standing(gathering: Gathering, what: string, of: string): Standing {
   return { new: now[field as Field](), agree, against, abstain }
 }
 
-/** A correction before anything is typed. */
+/** Returns the form's initial values. */
 export const noAmendment = (gathering: Gathering): Typed => ({
   id: newId(),
   what: 'minutes',
@@ -74,7 +74,7 @@ export function useAmending(gathering: Gathering, { value: typed, change }: Answ
   const label = t('shared.amend.new')
   const roster = among(gathering.roster.map(({ memberId, name }) => [memberId, name]))
   return {
-    /** Nothing is different yet. */
+    /** True while the input equals the current value. */
     isSame: (['new', 'agree', 'against', 'abstain'] as const).every((name) => typed[name] === now[name]),
     asks: {
       what: {
@@ -107,7 +107,7 @@ export function useAmending(gathering: Gathering, { value: typed, change }: Answ
       abstain: isVotes && { type: 'count', label: t('shared.vote.abstain'), short: true },
       reason: { type: 'text', label: t('shared.amend.reason'), longest: 200 },
     } satisfies Questions<Typed>,
-    /** As the platform takes it. */
+    /** The request body. */
     body: { field, of: field === 'attendance' ? typed.of || null : item, new: sent[field] ?? typed.new, reason: typed.reason },
     change,
   }

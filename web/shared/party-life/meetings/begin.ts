@@ -1,18 +1,21 @@
-/** When a gathering may begin. Offered days ahead, a slip of the thumb would fix the roster of the wrong day. */
+/** When a gathering may be started. If the button appeared days early, an accidental tap would fix the roster for the wrong day. */
 import { useEffect, useState } from 'react'
 import { dayOf } from '../../dates.ts'
 
 const earlyMilliseconds = 1_800_000
 
-/** Half an hour before the plan. @param plannedStart ISO 8601 */
+/**
+ * Returns the earliest start: 30 minutes before the planned time.
+ * @param plannedStart ISO 8601
+ */
 export const beginsFrom = (plannedStart: string): string => new Date(Date.parse(plannedStart) - earlyMilliseconds).toISOString()
 
 export const mayBegin = (plannedStart: string): boolean => Date.parse(beginsFrom(plannedStart)) <= Date.now()
 
-/** Planned for a day that is over: held without the platform, and written up now. */
+/** Returns whether the planned day has passed. Such a gathering was held without the app and is recorded afterwards. */
 export const isPast = (plannedStart: string): boolean => dayOf(new Date(plannedStart)) < dayOf(new Date())
 
-/** The same for a page that stays open: it changes when the time has come. */
+/** Like `mayBegin`, but re-renders when the time arrives. */
 export function useMayBegin(plannedStart: string): boolean {
   const [, look] = useState(0)
   const may = mayBegin(plannedStart)

@@ -1,4 +1,7 @@
-/** Putting a gathering off, calling it off, or giving its record back: what follows from it, and the reason that others are told. */
+/**
+ * The form for postponing or cancelling a gathering, or returning its record. It explains the effect and asks for a reason that others will
+ * see.
+ */
 import { cancelGathering, postponeGathering } from '#contract/party-life/meetings'
 import { giveRecordBack } from '#contract/party-life/record'
 import { dayOf, endWith, momentAt, timeOf } from '../../dates.ts'
@@ -27,14 +30,14 @@ export function useCalling(gathering: Gathering, what: Call) {
     title: t(`shared.calling.${what}.title`, { recorder }),
     consequence: t(dynamicKey(`shared.calling.${what}.${state === 'PLANNED' && what !== 'giveBack' ? 'untold' : 'told'}`), { recorder }),
     act: t(`shared.calling.${what}.act`),
-    /** It cannot be taken back. */
+    /** Whether the action is irreversible. */
     danger: what === 'cancel',
     asks: {
       day: what === 'postpone' && { type: 'day', label: t('shared.plan.day'), short: true, sentAs: 'plannedStart', needed: true },
       from: what === 'postpone' && { type: 'time', label: t('shared.plan.from'), short: true },
       reason: { type: 'text', label: t(`shared.calling.${what}.reason`), longest: 200 },
     } satisfies Questions<typeof first>,
-    /** The time is still the old one. */
+    /** True while a postponement still has the old time. */
     isSame: what === 'postpone' && day === first.day && from === first.from,
     send: send[what],
   }

@@ -1,14 +1,14 @@
-/** Whose turn it is to confirm a record, in words. */
+/** Describes who must confirm a record. */
 import type { Whole } from '../../offline/predict.ts'
 import { useLanguage, useLocalize, useT } from '../../i18n.ts'
 
-/** A sentence for whoever may not confirm: who does, and why not they. People of the branch are known there by name. */
+/** Returns a formatter that tells a user who cannot confirm a record who can. People in the same branch are shown by name only. */
 export function useConfirmers(): (gathering: Pick<Whole, 'confirmers' | 'givenBack' | 'organisationName' | 'recorderName'>) => string {
   const t = useT()
   const localize = useLocalize()
   const either = new Intl.ListFormat(useLanguage(), { type: 'disjunction' })
   return ({ confirmers, givenBack, organisationName, recorderName }) => {
-    // Written here and not answered yet.
+    // The record was saved locally, and the server has not responded yet.
     if (recorderName === '') return t('shared.confirmers.soon')
     if (givenBack) return t('shared.confirmers.givenBack', { name: recorderName })
     if (confirmers.length === 0) return t('shared.confirmers.nobody')

@@ -1,4 +1,7 @@
-/** What members said from the way. Whoever calls the roll listens and decides whether it counts as present online. */
+/**
+ * Contributions from members who are away, for example on patrol. The user who calls the roll decides whether each counts as online
+ * attendance.
+ */
 import { decideContribution } from '#contract/party-life/attendance'
 import { isSettled } from '#rules'
 import type { Gathering } from './gathering.ts'
@@ -15,14 +18,14 @@ export function useContributions({ organisationId, id: gatheringId, state, may, 
     problem,
     contributions: contributions.map(({ file, counts, decidedByName: name, ...said }) => ({
       ...said,
-      /** A voice note, to be fetched. */
+      /** Parameters for fetching the voice note. */
       voice: file && { organisationId, gatheringId, fileId: file.fileId },
-      /** Once the record is confirmed, the roll says whether it counts. */
+      /** The decision as text. Empty if the record was confirmed without one, because the roll call is then final. */
       decided:
         counts === null && isSettled(state)
           ? ''
           : t(counts === null ? 'shared.way.undecided' : counts ? 'shared.way.counts' : 'shared.way.countsNot', { name }),
-      /** What the reader can decide, in words. */
+      /** The decisions available to the user, with their labels. */
       choices: (may.includes('callRoll') ? [true, false] : [])
         .filter((choice) => choice !== counts)
         .map((choice) => ({

@@ -1,4 +1,4 @@
-/** A gathering on phone and console, and doing something with it. */
+/** Hooks that load and change a gathering, shared by the phone app and the console. */
 import { useQueryClient } from '@tanstack/react-query'
 import type { z } from 'zod'
 import { type Gathering as Shape, getGathering } from '#contract/party-life/meetings'
@@ -8,17 +8,20 @@ import { useOperation, useAsyncAction } from '../../query.ts'
 
 export type Gathering = z.output<typeof Shape>
 
-/** While a gathering goes on, members sign in by themselves. */
+/** Poll during a gathering, because members sign in from their own phones. */
 const liveMilliseconds = 4000
 
-/** One gathering, read again while it goes on. */
+/** Loads a gathering and polls while it is in progress. */
 export function useGathering(params: { organisationId: string; gatheringId: string }, options: { enabled?: boolean } = {}) {
   const shown = useQueryClient().getQueryData<Gathering>([getGathering.id, { params }])
   const isLive = shown?.state === 'IN_PROGRESS'
   return useOperation(getGathering, { params }, { ...options, ...(isLive && { refetchInterval: liveMilliseconds }) })
 }
 
-/** Reads a gathering anew and shows it: what is sent from a desk is written upon what stands there now. @throws Problem */
+/**
+ * Returns a function that refetches a gathering and updates the cache, so that the console saves against the latest version.
+ * @throws Problem
+ */
 export function useReadAgain(): (gathering: Pick<Gathering, 'organisationId' | 'id'>) => Promise<Gathering> {
   const queries = useQueryClient()
   return async ({ organisationId, id: gatheringId }) => {
@@ -29,7 +32,9 @@ export function useReadAgain(): (gathering: Pick<Gathering, 'organisationId' | '
   }
 }
 
-/** Takes steps of one gathering, one at a time; what the platform answers is shown at once. `run` throws the Problem, which also stands in `problem`. */
+/**
+ * Runs a gathering's operations one at a time and caches the response immediately. `run` throws a Problem, which is also set in `problem`.
+ */
 export function useStep({ organisationId, id }: Pick<Gathering, 'organisationId' | 'id'>) {
   const queries = useQueryClient()
   const params = { organisationId, gatheringId: id }
@@ -38,14 +43,15 @@ export function useStep({ organisationId, id }: Pick<Gathering, 'organisationId'
   )
   return {
     ...rest,
-    /** @param more parts of the address beside the gathering */
+    /** @param more additional path parameters */
     run: async <O extends Operation>(
       operation: O,
       input: Omit<Input<O>, 'params'>,
       more: Record<string, string> = {},
     ): Promise<ReturnsOf<O>> => {
       const answer = (await run([operation, { ...input, params: more }])) as ReturnsOf<O>
-      // After the step has ended, so that the button of the next one is never busy with it. What was done without a network may be answered with less.
+      // Update the cache after the mutation ends, so that the next step's button never appears busy. An offline response may not be a full
+      // gathering.
       if (typeof answer === 'object' && answer !== null && 'roster' in answer) queries.setQueryData([getGathering.id, { params }], answer)
       return answer
     },

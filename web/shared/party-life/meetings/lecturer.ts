@@ -1,4 +1,4 @@
-/** 谁讲党课: asked wherever a lecture is planned, and kept as an item of the agenda. */
+/** The lecturer field (谁讲党课). Every lecture plan asks for it, and it is stored as an agenda item. */
 import type { Gathering } from '#contract/party-life/meetings'
 import type { z } from 'zod'
 import { lectureBy, lecturerIn } from '#rules'
@@ -9,7 +9,7 @@ type Agenda = z.output<typeof Gathering>['agenda']
 
 export const lecturerOn = (agenda: Agenda): string => agenda.map(({ title }) => lecturerIn(title)).find((name) => name !== undefined) ?? ''
 
-/** The agenda with the name of who lectures on it. */
+/** Returns a function that adds or updates the lecturer's agenda item. */
 export function useLecturer(): (agenda: Agenda, name: string) => Agenda {
   const localize = useLocalize()
   return (agenda, name) => {

@@ -1,4 +1,4 @@
-/** Which papers there are of a gathering now: what would be empty is not offered. */
+/** Lists the documents that can be generated for a gathering, omitting those that would be empty. */
 import type { paperKinds } from '#contract/portal/papers'
 
 export type PaperKind = (typeof paperKinds)[number]

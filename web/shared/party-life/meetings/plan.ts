@@ -1,4 +1,4 @@
-/** The plan of a gathering while it is being made, the same on phone and console. */
+/** The form for planning a gathering, shared by the phone app and the console. */
 import { useState } from 'react'
 import { gatheringModes, getGathering, kindsHeldAt, listLeaders, putGathering, segmentKinds } from '#contract/party-life/meetings'
 import { listChildOrganisations } from '#contract/directory/organisations'
@@ -14,16 +14,16 @@ import { useOperation } from '../../query.ts'
 export type Kind = (typeof segmentKinds)[number]
 
 export interface Planned extends Pick<Gathering, 'id' | 'segments' | 'mode' | 'place' | 'agenda' | 'guests'> {
-  /** Null: it follows from the kinds until somebody writes their own. */
+  /** Null means that the title is generated from the kinds, until the user types one. */
   title: string | null
   day: string
   from: string
-  /** Empty: it is open when it ends. */
+  /** Empty if there is no planned end. */
   until: string
   groupId: string
   hostId: string
   hostName: string
-  /** Stands on the agenda. */
+  /** Stored as an agenda item. */
   lecturer?: string
 }
 
@@ -32,7 +32,10 @@ const usual = { mode: 'ONSITE' as const, place: '', plannedStart: momentAt('2000
 export const segmentsOf = (kinds: readonly Kind[]) =>
   segmentKinds.filter((kind) => kinds.includes(kind)).map((kind) => ({ id: newId(), kind }))
 
-/** A gathering nobody has planned yet. @param like where time, place and mode come from */
+/**
+ * Returns the initial values of a new plan.
+ * @param like the gathering to copy the time, place and mode from
+ */
 export function newPlan(day: string, kinds: readonly Kind[], like: Pick<Gathering, 'mode' | 'place' | 'plannedStart'> = usual): Planned {
   const { mode, place, plannedStart } = like
   const nobody = { groupId: '', hostId: '', hostName: '', agenda: [], guests: [] }
@@ -44,7 +47,7 @@ type OnRecord = Pick<
   'id' | 'title' | 'segments' | 'groupId' | 'mode' | 'place' | 'plannedStart' | 'plannedEnd' | 'hostId' | 'agenda' | 'guests'
 > & { hostName?: string }
 
-/** The plan that is on record, or was sent. */
+/** Converts a saved or submitted plan into form values. */
 export function planOf({ id, title, segments, groupId, mode, place, plannedStart, plannedEnd, ...rest }: OnRecord): Planned {
   const { hostId, hostName = '', agenda, guests } = rest
   const times = { day: dayOf(new Date(plannedStart)), from: timeOf(plannedStart), until: plannedEnd === null ? '' : timeOf(plannedEnd) }
@@ -63,7 +66,10 @@ export function planOf({ id, title, segments, groupId, mode, place, plannedStart
   }
 }
 
-/** As it is sent. Items without a title are lines left empty. @param title stands in when none was written */
+/**
+ * Builds the request body, dropping agenda items without a title.
+ * @param title used if the user entered none
+ */
 function bodyOf(plan: Planned, title: string): Input<typeof putGathering>['body'] {
   const { segments, mode, place, day, from, until, groupId, hostId, agenda, guests } = plan
   return {
@@ -80,7 +86,10 @@ function bodyOf(plan: Planned, title: string): Input<typeof putGathering>['body'
   }
 }
 
-/** Adds kinds and their agenda to what is planned already, which keeps everything it has. @throws Problem */
+/**
+ * Adds segments and agenda items to an existing plan without changing its other content.
+ * @throws Problem
+ */
 export async function addToPlan(
   params: { organisationId: string; gatheringId: string },
   segments: Planned['segments'],
@@ -97,15 +106,15 @@ export async function addToPlan(
 
 interface Planner {
   organisationId: string
-  /** A committee above branches: it invites its own people, and has no groups. */
+  /** True for a committee above branches, which invites its own members and has no groups. */
   aboveBranches: boolean
-  /** A group that plans for itself has none below. */
+  /** True if a party group plans for itself. It has no subgroups. */
   isGroup?: boolean
 }
 
 export type Planning = ReturnType<typeof usePlanning>
 
-/** Planning a gathering: what can be held here and what is asked about it. */
+/** Returns the plan form's state, its questions, and the kinds of gathering that this organisation may hold. */
 export function usePlanning({ organisationId, aboveBranches, isGroup = false }: Planner, draft: Answers<Planned>, problem: Problem | null) {
   const t = useT()
   const withLecturer = useLecturer()
@@ -126,10 +135,10 @@ export function usePlanning({ organisationId, aboveBranches, isGroup = false }: 
     plan,
     kinds,
     aboveBranches,
-    /** A branch without groups is not offered their meetings. */
+    /** True if the branch has no groups. Group meetings are then not offered. */
     hasNone,
     offered: kindsHeldAt({ aboveBranches }).filter((kind) => kind !== 'GROUP_MEETING' || !hasNone || isOfGroup),
-    /** Kinds that stay keep their segment. */
+    /** Sets the kinds. A kind that stays selected keeps its segment ID. */
     choose: (chosen: readonly Kind[]) =>
       draft.change({ segments: segmentsOf(chosen).map((made) => plan.segments.find(({ kind }) => kind === made.kind) ?? made) }),
     agenda: rowsIn(plan.agenda, (agenda) => draft.change({ agenda })),
@@ -159,7 +168,10 @@ export function usePlanning({ organisationId, aboveBranches, isGroup = false }: 
   }
 }
 
-/** 12月主题党日 + 支部党员大会. @param day may be half typed */
+/**
+ * Generates a title such as 12月主题党日 + 支部党员大会.
+ * @param day may be incomplete input
+ */
 function titleOf(kinds: readonly Kind[], day: string, t: ReturnType<typeof useT>): string {
   if (kinds.length === 0 || day === '') return ''
   const names = segmentKinds.filter((kind) => kinds.includes(kind)).map((kind) => t(segmentKinds.words[kind]))
@@ -167,7 +179,7 @@ function titleOf(kinds: readonly Kind[], day: string, t: ReturnType<typeof useT>
   return t('shared.plan.suggestedTitle', { month, names: names.join(' + ') })
 }
 
-/** Whom else to invite: leaders of the superiors who take part as ordinary members, and people who sit in. */
+/** Manages the guest list: leaders of superior organisations who attend as ordinary members, and observers. */
 export function useGuests(organisationId: string, guests: Planned['guests'], onGuests: (guests: Planned['guests']) => void) {
   const t = useT()
   const [observer, setObserver] = useState('')
@@ -192,7 +204,7 @@ export function useGuests(organisationId: string, guests: Planned['guests'], onG
       },
       observer: { type: 'text', label: t('shared.guests.observer'), hint: t('shared.guests.observerHint'), longest: 60 },
     } satisfies Questions<{ leader: string; observer: string }>,
-    /** Undefined while nobody is named. */
+    /** Undefined while the name is empty. */
     addObserver:
       observer.trim() === ''
         ? undefined

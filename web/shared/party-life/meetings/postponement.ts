@@ -1,10 +1,10 @@
-/** When a gathering that was put off was first to be, and why it is not. */
+/** Describes a postponed gathering's original time and the reason. */
 import type { z } from 'zod'
 import type { Gathering } from '#contract/party-life/meetings'
 import { showMoment } from '../../dates.ts'
 import { useLanguage, useT } from '../../i18n.ts'
 
-/** `原定12月22日 19:30，因为活动室漏雨`; empty when it was not put off. */
+/** Returns a text such as `原定12月22日 19:30，因为活动室漏雨`, or an empty string if the gathering was not postponed. */
 export function usePutOff({ putOff }: Pick<z.output<typeof Gathering>, 'putOff'>): string {
   const t = useT()
   const language = useLanguage()

@@ -1,4 +1,4 @@
-/** The record of a gathering while it is being written, the same on phone and console: what is on record or planned already stands in it. */
+/** The form for a gathering's record, shared by the phone app and the console. It is prefilled from the saved record or the plan. */
 import { useState } from 'react'
 import { same } from '#contract/portal/merge'
 import type { putRecord } from '#contract/party-life/record'
@@ -26,21 +26,27 @@ export interface Recorded {
   minutes: string
   files: Gathering['files']
   lateReason: string
-  /** What stood on the platform when this was begun: if something else stands there now, somebody else has written. */
+  /** The saved record when editing began. If the server's copy now differs, another user has changed it. */
   upon: Written
 }
 
 type Written = ReturnType<typeof recorded>
 
-/** To compare. Until an end is written the start is what a phone's clock said, and the platform may correct it. */
+/**
+ * Normalises a record for comparison. Until an end time is saved, the start comes from a phone's clock and the server may correct it, so it
+ * is ignored.
+ */
 export const comparable = (written: Written): Written => (written.actualEnd === null ? { ...written, actualStart: null } : written)
 
-/** What is on record of a gathering, to see whether it is still the same. */
+/** Returns a snapshot of the saved record, for detecting concurrent changes. */
 export const writtenOn = (gathering: Gathering): Written => comparable(recorded(gathering))
 
 export const newItem = (): Item => ({ id: newId(), title: '', note: '' })
 
-/** What nobody has said yet, who hosted and when it ended, is left open to be said. @param end proposed while none is known, ISO 8601 */
+/**
+ * Converts a gathering into form values. An unknown host or end time stays empty.
+ * @param end the suggested end if none is saved, ISO 8601
+ */
 function recordOf(gathering: Gathering, end: string | null): Recorded {
   const { agenda, resolutions, speeches, minutes, files, lateReason, hostId, actualEnd } = gathering
   const begun = gathering.actualStart ?? gathering.plannedStart
@@ -60,7 +66,10 @@ function recordOf(gathering: Gathering, end: string | null): Recorded {
   }
 }
 
-/** What is on record, as the form takes it; it changes when somebody has written. @param endOf the end to propose while none is known */
+/**
+ * Returns the saved record as form values, updated when the saved record changes.
+ * @param endOf suggests an end time if none is saved
+ */
 export function useOnRecord(gathering: Gathering, endOf: (gathering: Gathering, now: string) => string | null): Recorded {
   const [now] = useState(() => new Date().toISOString())
   const read = () => recordOf(gathering, endOf(gathering, now))
@@ -69,7 +78,7 @@ export function useOnRecord(gathering: Gathering, endOf: (gathering: Gathering, 
   return saved
 }
 
-/** As it is sent, signed by whoever sends it. Lines left empty are no lines. */
+/** Builds the request body, signed by the sender. Empty rows are dropped. */
 function bodyOf(record: Recorded, { version }: Gathering): Input<typeof putRecord>['body'] {
   const { day, from, until, hostId, agenda, votes, speeches, minutes, files, lateReason } = record
   return {
@@ -92,7 +101,10 @@ const isLate = ({ day, lateReason }: Recorded, { county }: Gathering) =>
 
 export type Recording = ReturnType<typeof useRecording>
 
-/** Writing the record. @param draft what is typed, over what `useOnRecord` answers */
+/**
+ * Returns the record form's state and questions.
+ * @param draft the user's edits on top of the values from `useOnRecord`
+ */
 export function useRecording(gathering: Gathering, draft: Answers<Recorded> & { changed: boolean }, problem: Problem | null) {
   const t = useT()
   const { value: record, change } = draft
@@ -104,13 +116,13 @@ export function useRecording(gathering: Gathering, draft: Answers<Recorded> & { 
     gathering,
     record,
     change,
-    /** Somebody else has written meanwhile: nothing is sent before the person has chosen. */
+    /** True if another user changed the record during editing. The user must choose a version before saving. */
     isOvertaken: draft.changed && !same(record.upon, upon),
     keepMine: () => change({ upon }),
-    /** @param now the gathering as it stands, where it was read again since */
+    /** @param now the latest gathering, if it has been refetched */
     body: (now = gathering) => bodyOf(record, now),
     wrong: (name: string) => problem?.of(`body.${name}`),
-    /** When it was held, who was in the chair, and why it is written late. */
+    /** The questions for the date, times, host and late-entry reason. */
     asks: {
       day: { type: 'day', label: t('shared.plan.day'), needed: true, sentAs: 'actualStart' },
       from: { type: 'time', label: t('shared.record.from'), short: true },
@@ -132,7 +144,7 @@ export function useRecording(gathering: Gathering, draft: Answers<Recorded> & { 
     } satisfies Questions<Recorded>,
     items: {
       ...items,
-      /** What was decided on it goes with it; what was said stays beside the agenda. */
+      /** Removes an agenda item and its votes. Its speeches are kept without an item. */
       remove: ({ id }: Item) =>
         change({
           agenda: agenda.filter((item) => item.id !== id),

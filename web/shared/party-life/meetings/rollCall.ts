@@ -1,4 +1,4 @@
-/** Calling the roll, as phone and console do it alike. */
+/** Roll-call logic shared by the phone app and the console. */
 import type { z } from 'zod'
 import type { Gathering as Shape } from '#contract/party-life/meetings'
 
@@ -6,7 +6,7 @@ type Gathering = z.output<typeof Shape>
 type Row = Gathering['roster'][number]
 type State = Row['state']
 
-/** What the next tap on a name says. It comes round to “not called”, so that a slip can be taken back. */
+/** The state after the next tap on a name. The cycle returns to “not called” so that a mistake can be undone. */
 export const nextMark: Record<State, State> = {
   EXPECTED: 'PRESENT_ONSITE',
   PRESENT_ONSITE: 'PRESENT_ONLINE',
@@ -16,11 +16,13 @@ export const nextMark: Record<State, State> = {
   EXCUSED_LONG_TERM: 'PRESENT_ONSITE',
 }
 
-/** Not called yet, but heard from the way: not in the room, whatever is decided about the words. */
+/**
+ * Returns whether an unmarked member sent a remote contribution. That member is not in the room, whether or not the contribution counts.
+ */
 export const isOnTheWay = ({ contributions }: Pick<Gathering, 'contributions'>, { memberId, state }: Pick<Row, 'memberId' | 'state'>) =>
   state === 'EXPECTED' && contributions.some((said) => said.memberId === memberId)
 
-/** Whom “all the others are here” is about. */
+/** Returns the members that “all the others are here” marks as present. */
 export const restOf = <R extends Pick<Row, 'memberId' | 'state' | 'expected'>>(
   gathering: Pick<Gathering, 'contributions'>,
   rows: readonly R[],

@@ -1,6 +1,6 @@
 /**
- * A roll of hundreds is looked at in parts: first those nobody has called yet. Typing finds a name in any part. Whoever is marked stays in place
- * until another part is chosen, so that a second tap meets the same person.
+ * Filters a long roll call by status, starting with unmarked members. Search covers all statuses. A marked row stays visible until the
+ * filter changes, so that a second tap hits the same person.
  */
 import { type ReactNode, useState } from 'react'
 import { participationStates } from '#contract/party-life/participations'
@@ -13,14 +13,14 @@ interface Row {
   state: string
 }
 
-/** A roll up to this long is shown whole. */
+/** A roll of up to this many rows is shown without filters. */
 const most = 40
 const parts = ['EXPECTED', 'PRESENT', 'LEAVE', 'ABSENT'] as const
 type Part = (typeof parts)[number]
 
 const isIn = (part: Part, { state }: Row) => state.startsWith(part) || (part === 'LEAVE' && state === 'EXCUSED_LONG_TERM')
 
-/** @returns the rows to show, and the field and buttons that choose them; none for a short roll */
+/** @returns the visible rows (`shown`) and the filter controls (`finder`), which are null for a short roll */
 export function useRollParts<R extends Row>(rows: readonly R[]): { shown: readonly R[]; finder: ReactNode } {
   const t = useT()
   const idsIn = (part: Part) => new Set(rows.filter((row) => isIn(part, row)).map(({ memberId }) => memberId))
@@ -63,10 +63,10 @@ export function useRollParts<R extends Row>(rows: readonly R[]): { shown: readon
   }
 }
 
-/** Names that fit on a page without pushing the rest away. */
+/** The number of names that fit on a page without pushing other content away. */
 const readable = 30
 
-/** Names in a line. Of hundreds the first few and how many there are, until somebody opens the rest; on paper all of them stand. */
+/** An inline list of names. A long list collapses to the first few and a count. All names appear in print. */
 export function Names({ names }: { names: readonly string[] }) {
   const t = useT()
   const few = useFewNames(3)

@@ -1,4 +1,4 @@
-/** What a branch already has in the month it plans for, and whether that can take what is being planned. */
+/** Lists a branch's existing gatherings in the planned month. `takes` tells whether the new plan can be combined with one. */
 import { canCarry } from '#rules'
 import { listGatherings, segmentKinds } from '#contract/party-life/meetings'
 import { dayOf, showDayOfMonth } from '../../dates.ts'
@@ -10,12 +10,12 @@ type Kind = (typeof segmentKinds)[number]
 export interface There {
   id: string
   organisationId: string
-  /** 12月20日已有主题党日，把党课加进去？ */
+  /** For example: 12月20日已有主题党日，把党课加进去？ */
   text: string
   takes: boolean
 }
 
-/** @param day `YYYY-MM-DD`, or what is typed so far */
+/** @param day `YYYY-MM-DD`, or incomplete input */
 export function useSameMonth(organisationId: string, day: string, kinds: readonly Kind[]): There[] {
   const t = useT()
   const language = useLanguage()

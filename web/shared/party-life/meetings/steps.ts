@@ -1,4 +1,4 @@
-/** Steps of a gathering that are taken by one button, on phone and console. What may be done is the platform's word (`may`). */
+/** One-button actions on a gathering, shared by both apps. The server decides which are allowed (`may`). */
 import { notifyGathering, startGathering, takeBackStart } from '#contract/party-life/meetings'
 import { archiveGathering } from '#contract/party-life/record'
 import type { GatheringStep } from '#contract/steps'
@@ -7,10 +7,10 @@ import { showMoment } from '../../dates.ts'
 import { type Gathering, useStep } from './gathering.ts'
 import { useLanguage, useT } from '../../i18n.ts'
 
-/** Past this much of the plan, the meeting was held on paper or without a signal and is written up afterwards. */
+/** A start this long after the planned time means that the meeting was held on paper or offline and is being recorded afterwards. */
 const writtenUpMilliseconds = 1_800_000
 
-/** What is written up afterwards began when it was planned to; otherwise it begins now. */
+/** Returns the planned time for a meeting that is recorded afterwards, and otherwise the current time. */
 const startOf = (planned: string): string => (Date.parse(planned) < Date.now() - writtenUpMilliseconds ? planned : new Date().toISOString())
 
 export function useSteps(gathering: Gathering) {
@@ -25,14 +25,14 @@ export function useSteps(gathering: Gathering) {
     busy,
     problem,
     can,
-    /** Whoever was told hears of a new time by itself, and nobody is invited to what is over. */
+    /** Offered only once, because notified members are told of changes automatically. Not offered for a past day. */
     notify: can('notify') && state === 'PLANNED' && !past && (() => run(notifyGathering, {})),
     start: can('start') && begins && (() => run(startGathering, { body: { at: startOf(plannedStart) } })),
-    /** What the button that starts it says, where it is over already. */
+    /** The start button's label if the planned day has passed. */
     writesUp: past ? t('shared.begin.writeUp') : undefined,
-    /** When it may be started, while it is too early. */
+    /** A message with the earliest start time, while it is too early to start. */
     later: can('start') && !begins && t('shared.begin.from', { time: showMoment(beginsFrom(plannedStart), language) }),
-    /** Also the way back from a start just made. */
+    /** Undoes a start, including one that was just made. */
     takeBack: () => run(takeBackStart, {}),
     archive: can('archive') && (() => run(archiveGathering, {})),
   }

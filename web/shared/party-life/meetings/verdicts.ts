@@ -1,4 +1,4 @@
-/** How a verdict looks on every face: a word, a shape and a tone. What no rule asks for is not green. */
+/** A verdict's label, symbol and colour in all apps. A verdict without a required minimum is not green. */
 import { verdictReadings } from '#contract/party-life/meetings'
 import { readVerdict } from '#rules'
 import { useT } from '../../i18n.ts'
@@ -13,7 +13,7 @@ const looks = {
   NOBODY: ['late', '!'],
 } as const satisfies Record<Reading, readonly [tone: string, sign: string]>
 
-/** Verdicts as a phone may have kept them from before they said how they read. */
+/** `reads` is optional because phones may have cached verdicts from before that field existed. */
 type Verdict = Parameters<typeof readVerdict>[0] & { reads?: Reading }
 
 export function useVerdict(): (verdict: Verdict) => { tone: (typeof looks)[Reading][0]; sign: string; word: string } {
@@ -25,6 +25,6 @@ export function useVerdict(): (verdict: Verdict) => { tone: (typeof looks)[Readi
   }
 }
 
-/** Just begun: that nobody has come yet is no verdict where no rule says how many must. */
+/** Hides the NOBODY verdict while a gathering is in progress. Without a required minimum, an empty room at the start is not a problem. */
 export const verdictsToShow = <One extends { reads?: Reading }>({ state, verdicts }: { state: string; verdicts: readonly One[] }): One[] =>
   verdicts.filter(({ reads }) => state !== 'IN_PROGRESS' || reads !== 'NOBODY')

@@ -1,4 +1,4 @@
-/** Votes as they are written into a record, on phone and console. */
+/** The vote fields of the record form, shared by the phone app and the console. */
 import { ballots, resolutionKinds, resolutionKindsAt } from '#contract/party-life/meetings'
 import { decidersAt, headsOf, judgeVote, motionIn, papersSentence, votesAmiss } from '#rules'
 import { newId } from '../../device.ts'
@@ -8,7 +8,7 @@ import { among, type Questions } from '../../questions.ts'
 
 type Resolution = Gathering['resolutions'][number]
 
-/** A resolution without what was judged of it. `key` tells two apart while they are typed. */
+/** A resolution without its calculated result. `key` identifies the row during editing. */
 export type Vote = Pick<
   Resolution,
   'itemId' | 'title' | 'kind' | 'ballot' | 'agree' | 'against' | 'abstain' | 'writtenOpinions' | 'papers'
@@ -19,7 +19,7 @@ export const voteOf = (resolution: Resolution): Vote => {
   return { itemId, title, kind, ballot, agree, against, abstain, writtenOpinions, papers, key: newId() }
 }
 
-/** A vote on this item: everybody present agrees until somebody says otherwise. An admission is voted on as one. */
+/** Creates a vote in which all present voters agree by default. An admission motion gets the kind ADMISSION. */
 export const newVote = ({ roster, aboveBranches }: Gathering, itemId: string, title: string): Vote => ({
   key: newId(),
   itemId,
@@ -33,7 +33,7 @@ export const newVote = ({ roster, aboveBranches }: Gathering, itemId: string, ti
   papers: null,
 })
 
-/** What is asked about one vote, and while its numbers are typed whether it adds up and whether it passes, with the sum a person can do again. */
+/** Returns a vote's questions and its live result: whether the numbers add up, whether it passes, and the calculation. */
 export function useVote(gathering: Gathering, vote: Vote) {
   const t = useT()
   const localize = useLocalize()
@@ -55,7 +55,7 @@ export function useVote(gathering: Gathering, vote: Vote) {
         also: (ballot) => ({ papers: ballot === 'SECRET_PAPER' ? papers : null }),
       },
     } satisfies Questions<Vote>,
-    /** Of a secret ballot. */
+    /** The ballot paper counts, for a secret ballot only. */
     papers: vote.ballot === 'SECRET_PAPER' && {
       value: papers,
       asks: {
@@ -77,7 +77,7 @@ export function useVote(gathering: Gathering, vote: Vote) {
       },
       writtenOpinions: vote.kind === 'ADMISSION' && { type: 'count', label: t('shared.vote.writtenOpinions') },
     } satisfies Questions<Vote>,
-    /** What does not add up, in a sentence. */
+    /** The error message if the numbers do not add up. */
     amiss: amiss && localize(amiss.sentence),
     passed,
     ruleId,

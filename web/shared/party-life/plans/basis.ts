@@ -1,4 +1,4 @@
-/** What a year of a branch is planned by, read from duties, gatherings and plans, and the rules applied to it on this device. */
+/** Loads the duties, gatherings and settings for a branch's yearly plan, and runs the planning rules on this device. */
 import { useMemo } from 'react'
 import type { z } from 'zod'
 import { listDuties, type Duty as DutyShape } from '#contract/party-life/duties'
@@ -40,13 +40,13 @@ export interface YearOf {
   basis: Basis
   duties: Duty[]
   rows: GatheringRow[]
-  /** The whole year. */
+  /** Every day of the year. */
   calendar: CalendarDay[]
 }
 
 const todayIs = () => dayOf(new Date())
 
-/** The year of a branch; undefined while something is missing, which `error` explains. */
+/** Loads a branch's planning data for a year. `data` is undefined until all of it has loaded, and `error` reports a failure. */
 export function useYear(organisationId: string, year: string): { data: YearOf | undefined; error: Problem | null; refetch: () => void } {
   const params = { organisationId }
   const [from, until] = [`${Number(year) - 1}-01-01`, `${year}-12-31`]
@@ -55,7 +55,7 @@ export function useYear(organisationId: string, year: string): { data: YearOf | 
   const gatherings = useOperation(listGatherings, { params, query: { reach: 'own', from, until, limit: 200 } })
   const asked = [basis, duties, gatherings]
   const schedules = useHolidaySchedules()
-  // A year of lunar dates takes a few milliseconds, so it is worked out once for each answer.
+  // Memoised, because calculating a year of lunar dates takes a few milliseconds.
   const data = useMemo(() => {
     if (basis.data === undefined || duties.data === undefined || gatherings.data === undefined) return undefined
     const rows = gatherings.data.items
@@ -81,14 +81,14 @@ const known = (row: GatheringRow): KnownGathering => ({
 
 const open = ['UPCOMING', 'DUE_SOON']
 
-/** The last day of the current quarter, as the duties name it. */
+/** Returns the last day of the current calendar quarter. */
 function endOfQuarter(today: string): string {
   const month = Math.ceil(Number(today.slice(5, 7)) / 3) * 3
   const next = new Date(Date.UTC(Number(today.slice(0, 4)), month, 0))
   return next.toISOString().slice(0, 10)
 }
 
-/** 本季度还缺的: everything still missing until the end of this quarter, with as few gatherings as possible. */
+/** Proposes the fewest gatherings that meet this quarter's remaining duties (本季度还缺的). */
 export function arrangeQuarter({ basis, duties, rows, calendar, today }: YearOf): Arrangement {
   const gatherings = rows.map(known)
   const until = endOfQuarter(today)
@@ -108,7 +108,7 @@ export function arrangeQuarter({ basis, duties, rows, calendar, today }: YearOf)
   })
 }
 
-/** The rest of the year, from the rules, the fixed days and last year. */
+/** Proposes gatherings for the rest of the year, based on the rules, the fixed days and last year. */
 export function arrangeYear({ basis, duties, rows, calendar, today, year }: YearOf): Arrangement {
   const { groups, marketWish } = basis
   const series = seriesOn(basis, today)
@@ -131,13 +131,13 @@ const around = ({ basis, rows, calendar, today }: YearOf, proposed: readonly Pro
 
 interface Judged {
   clashes: Clash[]
-  /** A day that suits clearly better, in the same month. */
+  /** A clearly better day in the same month. */
   better: string | undefined
 }
 
 const monthOf = (day: string) => ({ from: `${day.slice(0, 7)}-01`, until: `${day.slice(0, 7)}-31` })
 
-/** What speaks against a proposal on the day the person chose, beside the other proposals and what is planned; not that it is planned itself by now. */
+/** Checks a proposal's day for clashes with other proposals and planned gatherings. It does not clash with its own saved copy. */
 export function judge(of: YearOf, proposal: ProposedGathering & { id: string }, others: readonly ProposedGathering[]): Judged {
   const surroundings = around(of, others)
   return {
@@ -146,18 +146,18 @@ export function judge(of: YearOf, proposal: ProposedGathering & { id: string }, 
   }
 }
 
-/** The same for a gathering already planned. */
+/** Like `judge`, for a gathering that is already planned. */
 export function judgeRow(of: YearOf, row: GatheringRow): Judged {
   if (!isAhead(row.state) || dayOfRow(row) < of.today) return { clashes: [], better: undefined }
   const surroundings = around(of, [])
   const sitting = sittingOf(known(row))
-  // That it is soon is no news for something that is planned.
+  // The short-notice warning is not useful for a gathering that is already planned.
   const clashes = clashesOf(sitting, surroundings, row.id).filter(({ what }) => what !== 'NO_NOTICE')
   const better = clashes.length === 0 ? undefined : betterDay(sitting, monthOf(sitting.day), surroundings, fixedDays(of), row.id)
   return { clashes, better }
 }
 
-/** Open duties whose time ends in this month and which nothing planned will meet. */
+/** Lists the open duties that are due this month and that no planned gathering will meet. */
 function missingIn({ duties, rows, today }: YearOf, month: string): Duty[] {
   const waiting = rows.filter(({ state }) => !isOver(state))
   return duties.filter(({ kind, state, periodStart, periodEnd, required, done }) => {
@@ -173,7 +173,7 @@ function missingIn({ duties, rows, today }: YearOf, month: string): Duty[] {
 /** The twelve months of the year, `2026-01`. */
 export const monthsOf = ({ year }: YearOf): string[] => Array.from({ length: 12 }, (_, n) => `${year}-${String(n + 1).padStart(2, '0')}`)
 
-/** What a month holds: gatherings in their order, duties still missing, kits from above, and its holidays, each once. */
+/** Returns a month's gatherings in order, its unplanned duties, the kits from superiors, and its distinct holidays. */
 export function monthIn(of: YearOf, month: string) {
   const holidays = of.calendar.filter(({ day }) => day.startsWith(month)).flatMap((each) => each.holidays.map(({ name }) => name))
   return {
@@ -184,7 +184,7 @@ export function monthIn(of: YearOf, month: string) {
   }
 }
 
-/** 2026-12-05T19:30:00+08:00 and so many minutes later. */
+/** Converts a proposal's day, start time and duration into start and end timestamps. */
 export function momentsOf({ day, start, minutes }: Pick<ProposedGathering, 'day' | 'start' | 'minutes'>) {
   const plannedStart = momentAt(day, start)
   return { plannedStart, plannedEnd: new Date(Date.parse(plannedStart) + minutes * 60_000).toISOString() }

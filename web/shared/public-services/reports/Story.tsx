@@ -1,4 +1,4 @@
-/** What a report says and what became of it, on the phone and on the console. */
+/** A report's photos and timeline, shared by the phone app and the console. */
 import type { z } from 'zod'
 import type { ReportStory } from '#contract/public-services/reports'
 import { Attachments } from '../../core/cases/Attachments.tsx'
@@ -26,7 +26,7 @@ export function BeforeAfter({ story: { before, after }, fetch }: StoryProps) {
   )
 }
 
-/** The newest first. */
+/** Lists the timeline entries, newest first. */
 export function Line({ story, fetch }: StoryProps) {
   const t = useT()
   const language = useLanguage()
@@ -44,7 +44,7 @@ export function Line({ story, fetch }: StoryProps) {
   )
 }
 
-/** What was said last stands where the next one acts. */
+/** Shows the latest note, for display beside the next user's actions. */
 export function LastSaid({ story: { said } }: Pick<StoryProps, 'story'>) {
   const t = useT()
   if (said === null) return null

@@ -15,6 +15,6 @@ export const nameOf = (category: string): string => translate(categoryOf(categor
 export const toneOf = ({ isOpen, late = false }: Pick<Listed, 'isOpen' | 'late'>): 'late' | 'wait' | 'ok' =>
   late ? 'late' : isOpen ? 'wait' : 'ok'
 
-/** Reports as the map takes them; those without a spot stand in the list alone. */
+/** Converts reports into map marks. Reports without a location appear only in the list. */
 export const marksOf = (rows: readonly Listed[]) =>
   rows.flatMap((row) => (row.spot === null ? [] : [{ id: row.id, spot: row.spot, tone: toneOf(row), name: nameOf(row.category) }]))

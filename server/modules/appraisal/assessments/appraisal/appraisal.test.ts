@@ -1,4 +1,4 @@
-/** 述职评议 from the plan to the result, by HTTP. The secrecy of the box itself is tested with the reviews. */
+/** HTTP tests of the secretaries' appraisal (述职评议), from plan to result. The reviews module tests the secrecy of the ballot box. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import * as contract from '#contract/appraisal/appraisals'
@@ -68,7 +68,7 @@ const plan = (people: Person[], version?: number) => ({
 })
 const none = { GOOD: 0, FAIRLY_GOOD: 0, AVERAGE: 0, POOR: 0 }
 
-test('before: the secretaries are called, write only their own words, and do not vote; fewer than five voters open no ballot', async () => {
+test('before the meeting: secretaries get a task, write only their own report and do not vote; the ballot needs five voters', async () => {
   const [one = office] = secretaries
   const planned = await office.call(contract.putAppraisal, plan([...secretaries, ...voters.slice(0, 4)]))
   expect(planned).toMatchObject({ state: 'BEFORE', reports: [{ name: '书记0' }, { name: '书记1' }], voters: { length: 4 } })
@@ -85,7 +85,7 @@ test('before: the secretaries are called, write only their own words, and do not
   expect(await office.refusal(contract.getMyAppraisal, { params: mine })).toMatchObject({ code: 'NOT_FOUND' })
 })
 
-test('before: a secretary chooses no voters, under whatever account, and no ballot opens once the assessment is closed', async () => {
+test('before the meeting: a secretary cannot choose voters from any account, and a closed assessment cannot open the ballot', async () => {
   const setState = (state: string) => testApp.inside((ctx) => ctx.query(sql`update assessments.assessment set state = ${state}`))
   await testApp.inside((ctx) => ctx.query(sql`update platform.account set name = '书记0' where id = ${secretaries[0]?.accountId}`))
   const twin = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '书记0' })
@@ -96,7 +96,7 @@ test('before: a secretary chooses no voters, under whatever account, and no ball
   await setState('PUBLISHED')
 })
 
-test('during: one ballot each; four are not counted; after the count only sums of five or more are kept', async () => {
+test('during the meeting: each voter votes once, four ballots are too few to count, and only totals of five or more are stored', async () => {
   const [one = office, two = office] = secretaries
   await office.call(contract.moveAppraisal, { params, body: { to: 'DURING' } })
   expect(await one.refusal(contract.putMyWords, { params: mine, body: { words: '改' } })).toMatchObject({ code: 'WRONG_STATE' })
@@ -119,13 +119,13 @@ test('during: one ballot each; four are not counted; after the count only sums o
   const paper = (count: number) => secretaries.map(({ memberId }) => ({ memberId, votes: { ...none, FAIRLY_GOOD: count } }))
   const tooMany = await office.refusal(contract.moveAppraisal, { params, body: { to: 'AFTER', paper: paper(3) } })
   expect(tooMany).toMatchObject({ code: 'VOTES_DO_NOT_ADD_UP' })
-  // Good ballots are counted whatever is asked.
+  // Valid phone ballots are counted even when `withoutPhones` is set.
   const counted = await office.call(contract.moveAppraisal, { params, body: { to: 'AFTER', paper: paper(2), withoutPhones: true } })
   expect(counted).toMatchObject({ ballots: 5, reports: [{ votes: { GOOD: 3, FAIRLY_GOOD: 2, AVERAGE: 2, POOR: 0 } }, { votes: null }] })
   await expect(vote(voters[5] ?? office, 5)).rejects.toThrow('NOT_FOUND')
 })
 
-test('after: nobody grades themselves, and each is told their own when all have a comment and a band', async () => {
+test('after the meeting: secretaries cannot grade themselves, and see their own result once all have a comment and a band', async () => {
   const [one = office] = secretaries
   const { appraisal } = await office.call(contract.getAppraisal, { params })
   const grade = (n: number) => ({

@@ -1,4 +1,4 @@
-/** 述职评议, as the office holds it: before, during, after. */
+/** The assessing office's steps in the secretaries' appraisal (述职评议): before, during and after the meeting. */
 import type { z } from 'zod'
 import {
   type Appraisal,
@@ -59,7 +59,7 @@ export const mustBe = (state: State, from: readonly State[], zh: string, en: str
 
 const find = (ctx: Context, of: Of) => ctx.find(sql<Stored>`select * from assessments.appraisal where ${ofAppraisal(of)}`)
 
-/** Those that the caller may read, in the order of areas. */
+/** Lists the secretaries' reports that the caller may read, ordered by area. */
 export const reportsOf = (ctx: Context, of: Of): Promise<Report[]> =>
   ctx.query(sql<Report>`
     select member_id, name, unit_name, facts, words, remark, comment, votes, band, version from assessments.secretary
@@ -69,7 +69,7 @@ const votersOf = (ctx: Context, of: Of) =>
   ctx.query(sql<{ id: string; name: string; hasToken: boolean }>`
     select member_id as id, name, box_id is not null as has_token from assessments.voter where ${ofAppraisal(of)} order by name, member_id`)
 
-/** The secretary of each unit today; who leads two reports once. */
+/** Finds the current secretary of each unit, and the units without one. A secretary of two units reports only once. */
 async function secretariesOf(ctx: Context, assessment: Assessment) {
   const units = await sessionsOf(ctx, assessment)
   const seats = await seatsOf(
@@ -86,7 +86,7 @@ async function secretariesOf(ctx: Context, assessment: Assessment) {
   }
 }
 
-/** Those who report and are the caller, under whatever account. */
+/** Returns the member IDs of reporting secretaries who are the same person as the caller, under any account. */
 async function ownAmongSecretaries(ctx: Context, of: Of): Promise<string[]> {
   const rows = await ctx.query(sql<{ memberId: string }>`
     select s.member_id from assessments.secretary s where ${ofAppraisal(of)}
@@ -94,13 +94,17 @@ async function ownAmongSecretaries(ctx: Context, of: Of): Promise<string[]> {
   return rows.map(({ memberId }) => memberId)
 }
 
-/** @param memberId whom the step is about; without, all who report @throws DomainError SAME_PERSON */
+/**
+ * Rejects a caller who is one of the secretaries concerned.
+ * @param memberId the secretary that the step concerns; omit it to check all reporting secretaries
+ * @throws DomainError SAME_PERSON
+ */
 async function refuseOwnCase(ctx: Context, of: Of, memberId?: string): Promise<void> {
   if ((await ownAmongSecretaries(ctx, of)).some((own) => own === (memberId ?? own)))
     throw domainError('SAME_PERSON', '您自己也在述职，这一步请另一位同志办。', 'You report yourself, so somebody else takes this step.')
 }
 
-/** @throws DomainError WRONG_STATE */
+/** @throws DomainError WRONG_STATE unless the scheme is published and the assessment is not yet closed */
 function mustBeInTime({ state }: Assessment): void {
   if (state !== 'PUBLISHED' && state !== 'BEGUN')
     throw domainError(
@@ -119,7 +123,7 @@ export async function show(ctx: Context, boxes: Boxes, assessment: Assessment): 
     ctx,
     voters.map(({ id }) => id),
   )
-  // A secretary who also works at the office learns what is said of them when the others do.
+  // A secretary who also works at the office must not see their own result earlier than the other secretaries.
   const own = state === 'TOLD' ? [] : await ownAmongSecretaries(ctx, assessment)
   return {
     state,
@@ -135,7 +139,7 @@ export async function show(ctx: Context, boxes: Boxes, assessment: Assessment): 
   }
 }
 
-/** A report as its secretary reads it before they are told. */
+/** Hides the comment, votes and band, which a secretary may not see until the results are released. */
 export const untold = (report: Report): Report => ({ ...report, comment: '', votes: null, band: null })
 
 async function factsOf(ctx: Context, assessment: Assessment, unit: Session): Promise<Report['facts']> {
@@ -147,7 +151,7 @@ async function factsOf(ctx: Context, assessment: Assessment, unit: Session): Pro
   })
 }
 
-/** Writes down who reports and what their records show now. Whoever reports does not vote. */
+/** Stores the reporting secretaries with their units' current figures, removes them from the voters, and notifies them. */
 async function callSecretaries(ctx: Context, assessment: Assessment): Promise<void> {
   const { county, id: assessmentId, path } = assessment
   const { found } = await secretariesOf(ctx, assessment)
@@ -163,7 +167,11 @@ async function callSecretaries(ctx: Context, assessment: Assessment): Promise<vo
   await tellOfAppraisal(ctx, assessment, 'called', ids)
 }
 
-/** @param assessment held by the caller @throws DomainError WRONG_STATE, STALE_VERSION, INVALID, SAME_PERSON */
+/**
+ * Saves the appraisal's focus, date and voters.
+ * @param assessment must be locked by the caller
+ * @throws DomainError WRONG_STATE, STALE_VERSION, INVALID, SAME_PERSON
+ */
 export async function prepare(ctx: Context, office: Node, assessment: Assessment, body: BodyOf<typeof putAppraisal>): Promise<void> {
   const { county, id: assessmentId, path } = assessment
   const { focus, meetsOn, voterIds, version } = body
@@ -191,7 +199,10 @@ export async function prepare(ctx: Context, office: Node, assessment: Assessment
   ctx.happened('assessments.appraisal.prepared', office, assessmentId)
 }
 
-/** @throws DomainError NOT_FOUND, WRONG_STATE, STALE_VERSION, SAME_PERSON */
+/**
+ * Saves the remark, comment and band for one secretary.
+ * @throws DomainError NOT_FOUND, WRONG_STATE, STALE_VERSION, SAME_PERSON
+ */
 export async function comment(ctx: Context, office: Node, assessment: Assessment, memberId: string, body: BodyOf<typeof putComment>) {
   const { version, ...said } = body
   const state = (await find(ctx, assessment))?.state
@@ -208,7 +219,7 @@ export async function comment(ctx: Context, office: Node, assessment: Assessment
   ctx.happened('assessments.appraisal.commented', office, assessment.id, { person: memberId })
 }
 
-/** Takes it one step on; the same step again changes nothing. */
+/** Moves the appraisal to its next state. Repeating the step changes nothing. */
 export async function move(ctx: Context, boxes: Boxes, office: Node, assessment: Assessment, body: BodyOf<typeof moveAppraisal>) {
   const { to } = body
   const stored = await find(ctx, assessment)
@@ -247,7 +258,10 @@ async function open(ctx: Context, boxes: Boxes, assessment: Assessment, { state 
 
 const sumOf = (votes: Votes): number => bands.reduce((sum, band) => sum + votes[band], 0)
 
-/** @returns how many ballots from phones were counted */
+/**
+ * Adds up phone and paper votes. A total too small to keep voters anonymous is not stored.
+ * @returns the number of phone ballots counted
+ */
 async function count(ctx: Context, boxes: Boxes, assessment: Assessment, { state }: Stored, body: BodyOf<typeof moveAppraisal>) {
   mustBe(state, ['DURING'], '截止计票', 'count the ballots')
   const [reports, voters] = [await reportsOf(ctx, assessment), await votersOf(ctx, assessment)]

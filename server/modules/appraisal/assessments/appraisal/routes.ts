@@ -1,4 +1,4 @@
-/** 述职评议 by its addresses: those of the office, and those of whoever reports or votes. */
+/** Routes of the secretaries' appraisal (述职评议), for the assessing office, the secretaries and the voters. */
 import type { z } from 'zod'
 import * as contract from '#contract/appraisal/appraisals'
 import { type Context, DomainError, handle, type RouteHandler, handleInSteps, type Node, type Services, sql } from '#platform'
@@ -13,7 +13,7 @@ interface Address {
 
 export function appraisalRoutes(services: Services): RouteHandler[] {
   const boxes = new Boxes(services)
-  /** Does a step, one at a time, and answers with the appraisal as it then stands. */
+  /** Runs a step with the assessment locked and returns the updated appraisal. */
   async function then(ctx: Context, office: Node, id: string, step: (assessment: Assessment) => Promise<void>) {
     const assessment = await getAssessment(ctx, office, id, { lock: true })
     await step(assessment)
@@ -22,7 +22,10 @@ export function appraisalRoutes(services: Services): RouteHandler[] {
     return shown
   }
 
-  /** The appraisal, for whoever reports or votes in it. @throws DomainError NOT_FOUND */
+  /**
+   * Loads the appraisal for a caller who reports or votes in it.
+   * @throws DomainError NOT_FOUND
+   */
   async function reach(ctx: Context, { organisationId, year }: Address) {
     const office = await services.hierarchy.find(ctx, organisationId)
     const assessment = await ctx.get(sql<Assessment>`

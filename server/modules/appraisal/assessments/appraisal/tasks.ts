@@ -1,4 +1,4 @@
-/** What an appraisal tells people, and what it waits for. */
+/** Notifications and tasks of an appraisal. */
 import { boxOfAppraisal } from '#contract/party-life/ballots'
 import { holds } from '#contract/roles'
 import { accountsOf, type Context, sql, type Task, notifyAll } from '#platform'
@@ -29,7 +29,10 @@ const told = {
   },
 } as const
 
-/** @param once of what happens several times, which one it is */
+/**
+ * Notifies members of an appraisal event.
+ * @param once suffix of the deduplication key, for an event that can happen several times
+ */
 export async function tellOfAppraisal(
   ctx: Context,
   of: Of,

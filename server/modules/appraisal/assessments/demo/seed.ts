@@ -1,4 +1,4 @@
-/** The highway bureau assessed its sixteen offices last year, still by travelling; this year's assessment is yet to be drafted. */
+/** Demo data: last year the highway bureau assessed its sixteen offices on site. This year's assessment is not drafted yet. */
 import { demoId, directlyBelow, findNode } from '#modules/directory/organisations'
 import { type Context, insert, sql } from '#platform'
 import { dayOf, explain, proposedWords, yearEnd } from '#rules'
@@ -29,7 +29,10 @@ export async function seed(ctx: Context): Promise<void> {
   for (const [n, session] of held.entries()) await seedResult(ctx, session, n, path, year)
 }
 
-/** Three experts came, and the unit was told. What it had to put right is what the records can show. @param n its place among the units */
+/**
+ * Seeds three experts' scores and a released result. Only indicators computed from records need rectification.
+ * @param n the index of the unit
+ */
 async function seedResult(
   ctx: Context,
   session: Pick<Session, 'county' | 'id' | 'path' | 'measured'>,

@@ -1,4 +1,4 @@
-/** Telling people of their sessions: once when the schedule is announced, again when theirs has changed, the day before, and on the day. */
+/** Notifies participants of their sessions: when the schedule is announced, when their session changes, the day before, and on the day. */
 import { domainError, type Context, DomainError, type Job, type Notice, notify, sql, update } from '#platform'
 import { clockOf, dayOf, momentOn, type LocalizedText } from '#rules'
 import { type Assessment, isVoid, officeOf } from '../read.ts'
@@ -6,7 +6,7 @@ import { clashesOf, mustHavePlan, standingOf, untold } from './plan.ts'
 import { diary, mustBeOpen, of } from './pool.ts'
 import { holdUnits, inTime, listUnits, momentInWords, peopleOfUnit, sits, sitting, type Unit, unitsOf } from './units.ts'
 
-/** One notice for each person of these sessions; an expert's names all that they have among `all`. */
+/** Builds one notification per participant of the given sessions. An expert's notification lists all their sessions in `all`. */
 async function noticesOf(ctx: Context, units: readonly Unit[], all: readonly Unit[], notice: Omit<Notice, 'accountId' | 'body' | 'href'>) {
   const notices: Notice[] = []
   const add = (accountId: string, body: LocalizedText, part: string) => {
@@ -29,7 +29,11 @@ async function noticesOf(ctx: Context, units: readonly Unit[], all: readonly Uni
   return notices
 }
 
-/** @returns how many sessions were new to their people @throws DomainError WRONG_STATE, SCHEDULE_CLASHES */
+/**
+ * Announces new and changed session times, and publishes the draws.
+ * @returns the number of sessions announced
+ * @throws DomainError WRONG_STATE, SCHEDULE_CLASHES
+ */
 export async function announce(ctx: Context, assessment: Assessment): Promise<number> {
   mustBeOpen(assessment)
   const standing = await standingOf(ctx, assessment, holdUnits)
@@ -67,7 +71,7 @@ export async function announce(ctx: Context, assessment: Assessment): Promise<nu
   return changed.length
 }
 
-/** At 16:00 of tomorrow's sessions, at 07:00 of today's. */
+/** Sends reminders at 16:00 for tomorrow's sessions and at 07:00 for today's (Beijing time). */
 export const remindJob: Job = {
   name: 'assessments.remindOfSessions',
   cron: '0 8,23 * * *',

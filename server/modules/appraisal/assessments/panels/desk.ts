@@ -1,4 +1,4 @@
-/** The experts' desk 专家席: the day as it stands now. Who is late is worked out at each look and written down nowhere. */
+/** The experts' desk (专家席): a live view of the day's sessions. Lateness is computed for each request and never stored. */
 import type { BodyOf, ReturnsOf } from '#contract/operation'
 import type * as contract from '#contract/appraisal/panels'
 import { domainError, type Context, type Services, validationError } from '#platform'
@@ -15,10 +15,13 @@ type Desk = ReturnsOf<typeof contract.getDesk>
 
 const dayAt = ({ start }: Appointed) => dayOf(new Date(start))
 
-/** Nobody is rung before the day of their session. */
+/** Participants cannot be called before the day of their session. */
 const canCall = (ctx: Context, unit: Unit) => isAhead(unit) && appointmentOf(unit).some((each) => dayAt(each) <= dayOf(ctx.now))
 
-/** The chair is due to begin when the reading does; everybody is due in the video room when the talk does. */
+/**
+ * Lists the participants with their presence and minutes late. The chair is due when the reading starts. Everyone is due in the video room
+ * when the talk starts.
+ */
 function awaited(ctx: Context, unit: Unit, { start, talkStart }: Appointed, room: RoomNow | undefined, ofUnit: readonly string[]) {
   const one = (id: string, name: string, part: 'CHAIR' | 'EXPERT' | 'UNIT', accounts: readonly string[]) => {
     const here = room?.people.some((person) => person.part !== 'WATCHER' && accounts.includes(person.accountId ?? '')) === true
@@ -50,7 +53,10 @@ export async function deskOf(ctx: Context, assessment: Assessment): Promise<Desk
   return { day, sessions, hours: hoursOf({ units, plan }, ctx.now) }
 }
 
-/** It rings for an expert, or for everybody who answers for the unit until one of them comes. @throws DomainError INVALID, WRONG_STATE */
+/**
+ * Calls one expert, or all representatives of the unit until one of them joins.
+ * @throws DomainError INVALID, WRONG_STATE
+ */
 export async function callTo(
   ctx: Context,
   services: Services,

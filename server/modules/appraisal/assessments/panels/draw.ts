@@ -1,4 +1,7 @@
-/** The draw 抽签. The server makes the seed, so nobody chooses it; every draw stays on record, and all are published with the schedule. */
+/**
+ * The random draw of panels (抽签). The server generates the seed, so no user can choose it. Every draw is stored and published with the
+ * schedule.
+ */
 import { hash, randomBytes } from 'node:crypto'
 import type { z } from 'zod'
 import type { BodyOf } from '#contract/operation'
@@ -14,7 +17,7 @@ type Draw = Omit<z.output<typeof Shown>, 'seedHash' | 'published'> &
 
 export const newSeed = (): string => randomBytes(16).toString('hex')
 
-/** The one that holds first. */
+/** Lists the draws, newest first. The newest one is in force. */
 export const drawsOf = (ctx: Context, assessment: Assessment): Promise<Draw[]> =>
   ctx.query(
     sql<Draw>`select id, turn, at, by_name, reason, asked, panels, is_published from assessments.draw where ${of(assessment)} order by turn desc`,
@@ -26,7 +29,10 @@ export const presentDraw = ({ asked, panels, isPublished, ...rest }: Draw): z.ou
   published: isPublished ? { asked, panels } : null,
 })
 
-/** Whoever has the first seat chairs. @throws DomainError WRONG_STATE, ID_TAKEN, INVALID, NO_DRAW */
+/**
+ * Draws the panels and assigns the units to them. The expert in the first seat is the chair.
+ * @throws DomainError WRONG_STATE, ID_TAKEN, INVALID, NO_DRAW
+ */
 export async function draw(ctx: Context, assessment: Assessment, id: string, { panels, size, fields, reason }: BodyOf<typeof putDraw>) {
   const { county, id: assessmentId, state } = assessment
   const before = await drawsOf(ctx, assessment)

@@ -1,4 +1,4 @@
-/** The time that experts give, beside what it took in former years. A sum over all of them: nobody's own hours are counted. */
+/** Total time that experts spend, compared with earlier years. Hours are never counted per expert. */
 import type { z } from 'zod'
 import type { ExpertHours } from '#contract/appraisal/panels'
 import { dayOf, expertHours, momentOn } from '#rules'
@@ -20,7 +20,7 @@ export function hoursOf(standing: Pick<Standing, 'units' | 'plan'>, now: Date): 
     seats: some.reduce((sum, { experts }) => sum + experts, 0),
   })
   const { seats, ...scheduled } = sumOf(sessions)
-  // As long as they really took, without interruptions.
+  // Actual durations, excluding interruptions.
   const over = sessions
     .filter(({ unit }) => unit.state !== 'WAITING')
     .map((each) => ({ ...each, minutes: heldSecondsOf(each.unit, now) / 60 }))

@@ -1,4 +1,4 @@
-/** What an expert and a unit were told, and what they answer: on their page, and in their private calendar. */
+/** An expert's or a unit's own invitations and appointments: their page, their replies and their calendar feed. */
 import type { BodyOf, ReturnsOf } from '#contract/operation'
 import type * as contract from '#contract/appraisal/panels'
 import { holds, type Permission } from '#contract/roles'
@@ -12,7 +12,7 @@ import { appointmentOf, inTime, listUnits, momentInWords, peopleOfOffice, sits, 
 
 type Mine = ReturnsOf<typeof contract.listMyAssessing>
 
-/** Does the work in each post of the caller that may this, one after the other. */
+/** Runs `work` in sequence for the caller's posts that have the permission, once per organisation. */
 async function inPosts<T>(ctx: Context, permission: Permission, work: (part: Context, post: Post) => Promise<T[]>): Promise<T[]> {
   const found: T[] = []
   const posts = new Map(ctx.account.posts.filter(({ role }) => holds(role, permission, true)).map((post) => [post.node.id, post]))
@@ -20,14 +20,14 @@ async function inPosts<T>(ctx: Context, permission: Permission, work: (part: Con
   return found
 }
 
-/** The assessments of this post's organisation in whose pool the caller is. */
+/** Lists the open assessments of the post's organisation whose expert pool includes the caller. */
 export const invitedTo = (ctx: Context, { node }: Post) =>
   ctx.query(sql<Assessment & { answer: string; invitedAt: string }>`
     select a.*, e.state as answer, e.invited_at from assessments.assessment a
     join assessments.expert e on e.county = a.county and e.assessment_id = a.id and e.account_id = ${ctx.account.id}
     where a.county = ${node.county} and a.organisation_id = ${node.id} and a.state <> 'CLOSED' order by a.year desc`)
 
-/** The announced sessions of this post's unit. */
+/** Lists the announced sessions of the post's unit. */
 export const appointedTo = (ctx: Context, { node }: Post): Promise<Unit[]> =>
   listUnits(
     ctx,
@@ -74,13 +74,16 @@ export async function listMine(ctx: Context): Promise<Mine> {
   return { invitations, appointments }
 }
 
-/** Has the unit said, or the office noted, that it cannot be there at its time? */
+/** Returns true if the unit is unavailable at its session time, as reported by the unit or recorded by the office. */
 export const cannotCome = (unit: Unit): boolean =>
   appointmentOf(unit).some(({ talkStart, end }) =>
     unit.away.some(({ from, until }) => Date.parse(from) < Date.parse(end) && Date.parse(talkStart) < Date.parse(until)),
   )
 
-/** Does the work in the caller's post as an expert of this assessment, which is held meanwhile. @throws DomainError NOT_FOUND */
+/**
+ * Runs `work` in the caller's expert post, with the assessment locked.
+ * @throws DomainError NOT_FOUND
+ */
 export async function asExpert(ctx: Context, id: string, work: (part: Context, assessment: Assessment) => Promise<unknown>): Promise<void> {
   const done = await inPosts(ctx, 'score:assessment', async (part, post) =>
     (await invitedTo(part, post)).some((each) => each.id === id)
@@ -90,10 +93,13 @@ export async function asExpert(ctx: Context, id: string, work: (part: Context, a
   if (done.length === 0) throw new DomainError('NOT_FOUND')
 }
 
-/** A unit may say so often that it cannot come; then people should talk. */
+/** How many times a unit may decline. After that it must talk to the office directly. */
 const mostRefusals = 5
 
-/** “We cannot” makes the schedule clash, which the office finds on its 今天. @throws DomainError NOT_FOUND, WRONG_STATE, STALE_VERSION */
+/**
+ * Records whether the unit will attend. Declining creates a schedule clash, which appears on the office's Today (今天) page.
+ * @throws DomainError NOT_FOUND, WRONG_STATE, STALE_VERSION
+ */
 export async function answerAppointment(
   ctx: Context,
   id: string,
@@ -140,7 +146,7 @@ export async function answerAppointment(
   if (done.length === 0) throw new DomainError('NOT_FOUND')
 }
 
-/** For the private calendar: an expert is there from the reading on, a unit for the talk. */
+/** Builds the caller's calendar entries. An expert's entry starts with the reading; a unit's entry covers only the talk. */
 export async function calendarEntries(ctx: Context): Promise<CalendarEntry[]> {
   const revisionOf = ({ version, announcedAt, startsAt }: Unit) => ({ number: version, at: new Date(announcedAt ?? startsAt ?? 0) })
   const asPanel = await inPosts(ctx, 'score:assessment', async (part, post) => {

@@ -1,6 +1,8 @@
 /**
- * From the invitation to the morning of the sessions, in one story: four units, two panels of three. Each test goes on where the last one ended.
- * Seen to fail: without merged predecessors, with the seed shown before the announcement, and with a replacement taken from another panel.
+ * One scenario from the invitations to the day of the sessions, with four units and two panels of three. Each test continues from the
+ * previous one.
+ * The tests catch these mutations: ignoring merged predecessors, showing the seed before the announcement, and drawing a replacement from
+ * another panel.
  */
 import { hash, randomBytes, randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -49,7 +51,7 @@ const frame = { ...whole, rooms: 2 }
 const at = (clock: string) => new Date(momentOn(day, clock)).toISOString()
 
 function the<T>(found: T | undefined | null): T {
-  if (found === undefined || found === null) throw new Error('it is not there')
+  if (found === undefined || found === null) throw new Error('expected a value')
   return found
 }
 const person = (name: string) => the(people.get(name))
@@ -91,7 +93,7 @@ beforeAll(async () => {
 })
 afterAll(() => testApp.close())
 
-test('members are invited, have it on their 今天 and get the post; own unit and a post at a merged predecessor are found, kin is declared', async () => {
+test('invited members get a task and the expert post; conflicts come from the own unit, a merged predecessor or declared kin', async () => {
   expect(await kindsOf(office)).toEqual(['invite'])
   const ids = [await enter('赵一', '东局')]
   for (const name of ['钱二', '孙三', '李四', '周五']) ids.push(await enter(name, '机关'))
@@ -125,7 +127,7 @@ test('members are invited, have it on their 今天 and get the post; own unit an
   expect((await (await asExpert(person('李四'))).refusal(contract.getPanels, { params })).status).toBe(403)
 })
 
-test('too few experts are said in a sentence; somebody from outside comes by the register alone, under their own name', async () => {
+test('a draw with too few experts is explained; an outside expert needs a register entry with the matching name', async () => {
   const draw = { params: { ...params, drawId: randomUUID() }, body: { panels: 2, size: 3 } }
   expect((await office.refusal(contract.putDraw, draw)).detail).toBe('2个组共要6位专家，现有5位。请再邀请至少1位，或者降低要求。')
   const memberId = await enter('吴六', '党校')
@@ -143,7 +145,7 @@ test('too few experts are said in a sentence; somebody from outside comes by the
     params: entry,
     body: { answers: { ...said, member: { memberId, name: '吴六' } }, until: null, version: 0 },
   })
-  // Through Excel and back it is the same person.
+  // After an Excel export and re-import, the entry still refers to the same member.
   const sheet = { trial: false, asks: [...Object.keys(said), 'member'], rows: [{ answers: { ...said, member: '吴六' }, unit: '' }] }
   expect((await province.call(putEntries, { params: { ...register, batchId: randomUUID() }, body: sheet })).verdicts).toMatchObject([
     { verdict: 'same' },
@@ -157,7 +159,7 @@ test('too few experts are said in a sentence; somebody from outside comes by the
   expect((await panels()).draws).toMatchObject([{ turn: 1, seedHash: expect.stringMatching(/^[\da-f]{64}$/), published: null }])
 })
 
-test('drawing again needs a reason and stays on record; nobody sits for a unit with which they have a conflict', async () => {
+test('a second draw needs a reason and is recorded; no expert is assigned to a unit they have a conflict with', async () => {
   await expect(drawPanels(office, params, { panels: 2, size: 3 })).rejects.toThrow('body.reason')
   await drawPanels(office, params, { panels: 2, size: 3, fields: ['PARTY'], reason: '组长要懂党建' })
   const { draws, units, experts } = await panels()
@@ -169,13 +171,13 @@ test('drawing again needs a reason and stays on record; nobody sits for a unit w
   expect(await kindsOf(office)).toEqual(['schedule'])
 })
 
-test('a schedule that cannot be says what would help; a move by hand shows its clash, and cannot be announced with it', async () => {
+test('an impossible schedule returns suggestions; a manual move reports clashes, which block the announcement', async () => {
   const morning = { hours: frame.hours.slice(0, 1), rooms: 1 }
   const { obstacle } = await solve(morning)
   expect(obstacle?.sentence.zh).toContain('有4个单位要排，1间考核室在大家有空时只排得下2场')
   expect(obstacle?.helps[0]).toMatchObject({ sentence: { zh: '用2间考核室' }, frame: { rooms: 2 } })
   await expect(solve({ days: [addDays(dayOf(new Date()), -1)] })).rejects.toThrow('已经过去')
-  // Said by a device in another zone: 08:00 to 10:00 in Yunnan.
+  // Sent from a device in another time zone: 08:00 to 10:00 in Yunnan.
   const away = [{ from: `${addDays(day, -1)}T19:00:00-05:00`, until: `${addDays(day, -1)}T21:00:00-05:00` }]
   await office.call(contract.putUnitAway, { params: { ...params, unitId: testApp.node('东局').id }, body: { away } })
   expect(await solve()).toEqual({ obstacle: null })
@@ -190,7 +192,7 @@ test('a schedule that cannot be says what would help; a move by hand shows its c
   expect((await person('东局').call(contract.listMyAssessing)).appointments).toEqual([])
 })
 
-test('the announcement tells everybody once, and publishes the draws so that a unit can repeat them', async () => {
+test('the announcement notifies each participant once and publishes draws that a unit can reproduce', async () => {
   const { seedHash } = the((await panels()).draws[0])
   expect([await announce(), await announce(), await kindsOf(office)]).toEqual([{ sessions: 4 }, { sessions: 0 }, []])
   expect(await noticesOf(person('东局'), 'assessments.schedule')).toMatchObject([
@@ -204,7 +206,7 @@ test('the announcement tells everybody once, and publishes the draws so that a u
   await expect(drawPanels(office, params, { panels: 2, size: 3, reason: '不满意' })).rejects.toThrow('不能整个重抽')
 })
 
-test('the hours of experts stand beside the 11 and the 4 days, also on paper', async () => {
+test('expert hours are compared with the 11-day and 4-day assessments of earlier years, in the API and the PDF', async () => {
   expect((await panels()).hours).toMatchObject({
     scheduled: { hours: 18, days: 1 },
     held: { hours: 0 },
@@ -214,7 +216,7 @@ test('the hours of experts stand beside the 11 and the 4 days, also on paper', a
   expect(text).toMatch(/14:0014:30–15:30\d号东局.*本次安排1天18小时.*11天2310小时.*4天840小时.*组长要懂党建/)
 })
 
-test('a unit that cannot come is moved alone, its calendar follows, and its answer to the old time is not taken', async () => {
+test('when a unit declines, only its session moves, its calendar updates, and a reply to the old time is rejected', async () => {
   const token = randomBytes(32).toString('base64url')
   await person('东局').call(putFeed, { params: { feedId: randomUUID() }, body: { token, label: '手机' } })
   const calendar = async () => String(await testApp.stranger.call(readFeed, { params: { token } }))
@@ -239,7 +241,7 @@ test('a unit that cannot come is moved alone, its calendar follows, and its answ
   expect([await kindsOf(person('东局')), (await unit('东局')).confirmed]).toEqual([[], true])
 })
 
-test('whoever leaves loses the post; the seats wait for somebody who is in no other panel, and the panel keeps a chair', async () => {
+test('an expert who leaves loses the post; the panel keeps a chair, and the replacement is from no other panel', async () => {
   const { name } = the((await sitting('北局'))[0])
   await person(name).call(contract.answerAsExpert, { params: { assessmentId: params.assessmentId }, body: { takesPart: false } })
   expect((await person(name).call(contract.listMyAssessing)).invitations).toEqual([])
@@ -257,7 +259,7 @@ test('whoever leaves loses the post; the seats wait for somebody who is in no ot
   expect([(await sitting('北局')).length, await kindsOf(office)]).toEqual([3, []])
 })
 
-test('everybody is reminded the day before and on the day, and one line speaks of it', async () => {
+test('participants are reminded the day before and on the day, and the second reminder replaces the first', async () => {
   const reminded = async (clock: string, on: string) => {
     setClock(new Date(momentOn(on, clock)))
     await runJobToEnd(testApp.app, 'assessments.remindOfSessions')
@@ -269,7 +271,7 @@ test('everybody is reminded the day before and on the day, and one line speaks o
   expect([await kindsOf(office), await kindsOf(person('东局'))]).toEqual([['desk'], ['today']])
 })
 
-test('the desk shows who is late, and one press rings them and nobody else', async () => {
+test('the desk shows who is late, and a call rings only the chosen participant', async () => {
   const lateAt = async (clock: string) => {
     setClock(new Date(momentOn(day, clock)))
     const { sessions } = await office.call(contract.getDesk, { params })
@@ -285,7 +287,7 @@ test('the desk shows who is late, and one press rings them and nobody else', asy
   expect((await office.refusal(contract.callToSession, stranger)).fields).toMatchObject([{ path: 'body.whom' }])
 })
 
-test('a session that nobody began is on the office’s 今天, and is solved again into what is left of the day', async () => {
+test('a missed session becomes a task for the office and is rescheduled later the same day', async () => {
   setClock(new Date(momentOn(day, '10:05')))
   expect(await kindsOf(office)).toEqual(['missed', 'desk'])
   const units = await scheduleAndAnnounce(office, params, { frame, former })
@@ -293,7 +295,7 @@ test('a session that nobody began is on the office’s 今天, and is solved aga
   expect(await kindsOf(office)).toEqual(['desk'])
 })
 
-test('the pool, conflicts and vacancies stand behind a wall for units', async () => {
+test('row-level security hides the pool, conflicts and vacancies from units', async () => {
   const rowsFor = (name: string) =>
     transact(testApp.app.services.pool, (ctx) =>
       ctx.as(
@@ -312,7 +314,7 @@ test('the pool, conflicts and vacancies stand behind a wall for units', async ()
   ])
 })
 
-test('a panel member turns out to be the secretary’s brother after scoring: his score counts no more, and another is drawn to score', async () => {
+test('when an expert declares a conflict after scoring, the score is dropped and a replacement is drawn', async () => {
   const { sessionId, unitId } = await unit('西局')
   const seats = await sitting('西局')
   const given = { county, sessionId, path: testApp.node('公路局').path, turn: 1, marks: { 1: 9000, 2: 9000 } }

@@ -1,4 +1,4 @@
-/** 考核日程 on A4: sessions, panels, the experts' hours, and the draw. */
+/** The assessment schedule (考核日程) as an A4 PDF: sessions, panels, expert hours and draws. */
 import { centred, fonts, note, PdfDocument, small } from '#modules/portal/papers'
 import { clockOf, formatDay, dayOf } from '#rules'
 import type { presentDraw } from './draw.ts'

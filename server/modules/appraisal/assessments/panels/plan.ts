@@ -1,4 +1,4 @@
-/** The schedule 考核日程 as the office works on it: solved, and moved by hand. Nobody else sees it before it is announced. */
+/** The office's draft schedule (考核日程), solved automatically and adjusted by hand. Only the office sees it until it is announced. */
 import { isDeepStrictEqual } from 'node:util'
 import type { z } from 'zod'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
@@ -20,7 +20,7 @@ export interface Plan {
 export const findPlan = (ctx: Context, assessment: Assessment) =>
   ctx.find(sql<Plan>`select frame, former, placed from assessments.plan where ${of(assessment)}`)
 
-/** All that is known of an assessment's days. */
+/** All data needed to schedule an assessment. */
 export interface Standing {
   assessment: Assessment
   units: Unit[]
@@ -38,11 +38,11 @@ const hasBegun = ({ state }: Unit) => state !== 'WAITING'
 const announced = ({ unitId, room, startsAt }: Unit): Placed[] =>
   room === null || startsAt === null ? [] : [{ unitId, room, start: new Date(startsAt).getTime() }]
 
-/** A session that has begun stands where it was announced, whatever was planned for it meanwhile. */
+/** Returns the room and start of each session. A session that has begun keeps its announced slot, even if the plan has changed. */
 export const placedOf = ({ units, plan }: Pick<Standing, 'units' | 'plan'>): Placed[] =>
   units.flatMap((unit) => (hasBegun(unit) ? announced(unit) : (plan?.placed ?? []).filter(({ unitId }) => unitId === unit.unitId)))
 
-/** Those of which their people have not been told. */
+/** Returns the planned slots that have not been announced yet. */
 export const untold = (standing: Standing): Placed[] =>
   placedOf(standing).filter((placed) => !standing.units.flatMap(announced).some((each) => isDeepStrictEqual(each, placed)))
 
@@ -54,7 +54,7 @@ const aroundOf = ({ assessment, units, pool }: Standing, frame: Frame) =>
     pool,
   )
 
-/** Those that can still be mended. */
+/** Lists the clashes that can still be fixed: at least one of their sessions has not begun. */
 export const clashesOf = (standing: Standing, placed = placedOf(standing)) =>
   standing.plan === undefined
     ? []
@@ -82,7 +82,10 @@ function mustFit(ctx: Context, { assessment, units, plan }: Standing, frame: Fra
     )
 }
 
-/** In the same frame it first tries to move only what clashes. @throws DomainError WRONG_STATE, INVALID */
+/**
+ * Solves and saves the schedule. If the constraints (`frame`) are unchanged, it first tries to move only clashing or missed sessions.
+ * @throws DomainError WRONG_STATE, INVALID
+ */
 export async function solve(
   ctx: Context,
   assessment: Assessment,
@@ -114,14 +117,18 @@ export async function solve(
   return { obstacle: null }
 }
 
-/** @throws DomainError WRONG_STATE */
+/** @throws DomainError WRONG_STATE unless every unit has a slot */
 export function mustHavePlan(standing: Standing): Plan {
   if (standing.plan === undefined || placedOf(standing).length < standing.units.length)
     throw domainError('WRONG_STATE', '还有单位没有排进日程，请先排日程。', 'Some units have no time yet: solve the schedule first.')
   return standing.plan
 }
 
-/** Several at once, so that two can change places. It may clash: the way to a better schedule leads through worse ones. @throws DomainError WRONG_STATE, INVALID */
+/**
+ * Moves several sessions at once, so that two can swap slots. Clashes are allowed, because rearranging a schedule may need temporary
+ * clashes.
+ * @throws DomainError WRONG_STATE, INVALID
+ */
 export async function move(ctx: Context, assessment: Assessment, { moves }: BodyOf<typeof contract.moveSessions>) {
   mustBeOpen(assessment)
   const standing = await standingOf(ctx, assessment, holdUnits)
@@ -142,7 +149,10 @@ export async function move(ctx: Context, assessment: Assessment, { moves }: Body
   return { clashes: clashesOf(standing, [...placed.values()]) }
 }
 
-/** @throws DomainError NOT_FOUND, WRONG_STATE */
+/**
+ * Records the times when a unit is unavailable.
+ * @throws DomainError NOT_FOUND, WRONG_STATE
+ */
 export async function noteAway(ctx: Context, assessment: Assessment, unitId: string, away: Unit['away']): Promise<void> {
   const unit = (await holdUnits(ctx, assessment)).find((each) => each.unitId === unitId)
   if (unit === undefined) throw new DomainError('NOT_FOUND')

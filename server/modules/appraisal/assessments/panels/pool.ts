@@ -1,4 +1,7 @@
-/** The pool 专家库: who is invited, and which units each must not assess. Being in it gives the post EXPERT at the assessing organisation. */
+/**
+ * The expert pool (专家库): the invited experts and the units each must not assess. Each gets the post EXPERT at the assessing
+ * organisation.
+ */
 import type { z } from 'zod'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
 import type * as contract from '#contract/appraisal/panels'
@@ -9,13 +12,13 @@ import type { Assessment } from '../read.ts'
 
 export type Expert = z.output<typeof contract.PoolExpert> & { postId: string }
 
-/** Where an expert and a unit find what they were told. */
+/** The page on which experts and units see their invitations and appointments. */
 export const diary = '/assessing'
 
 /** SQL: the rows of this assessment. */
 export const of = ({ county, id }: Assessment) => sql`county = ${county} and assessment_id = ${id}`
 
-/** @throws DomainError WRONG_STATE */
+/** @throws DomainError WRONG_STATE if the assessment is closed */
 export function mustBeOpen({ state }: Assessment): void {
   if (state === 'CLOSED')
     throw domainError(
@@ -26,8 +29,8 @@ export function mustBeOpen({ state }: Assessment): void {
 }
 
 /**
- * SQL: conflicts that the records show. Every branch somebody ever belonged to and every place where they ever held a post is followed upwards, and into
- * whatever it was merged with, until it meets a unit. It is their own unit if they are there still.
+ * SQL: conflicts of interest found in the records. Starts from every organisation where an expert has ever been a member or had a post, and
+ * follows parents and mergers to the assessed units. The ground is SAME_UNIT for a current link and FORMER_POST otherwise.
  */
 const found = (assessment: Assessment) => sql`
   with recursive pool as (select account_id, member_id from assessments.expert where ${of(assessment)}),
@@ -44,7 +47,7 @@ const found = (assessment: Assessment) => sql`
   select l.account_id, s.unit_id, case when bool_or(l.is_now) then 'SAME_UNIT' else 'FORMER_POST' end as ground, null as by_name
   from line l join (select unit_id from assessments.session where ${of(assessment)}) s on s.unit_id = l.id group by 1, 2`
 
-/** Everybody who was invited, with the conflicts that were declared and those that the records show today. */
+/** Lists all invited experts with their conflicts of interest, both declared and found in the current records. */
 export async function poolOf(ctx: Context, assessment: Assessment): Promise<Expert[]> {
   type Conflict = Expert['conflicts'][number] & { accountId: string }
   const [experts, inRecords, declared] = await Promise.all([
@@ -61,7 +64,7 @@ export async function poolOf(ctx: Context, assessment: Assessment): Promise<Expe
   })
 }
 
-/** As the lot knows them. */
+/** Converts an expert to the input format of the draw. */
 export const inLot = ({ accountId, fields, conflicts }: Expert) => ({
   id: accountId,
   fields,
@@ -70,7 +73,7 @@ export const inLot = ({ accountId, fields, conflicts }: Expert) => ({
 
 type Entry = ReturnsOf<typeof contract.listExpertEntries>['items'][number]
 
-/** Entries of the registers of experts here, above and below that name a member. */
+/** Lists the expert-register entries that are linked to a member, from this organisation, its ancestors and its descendants. */
 export async function listEntries(ctx: Context, { path }: Assessment): Promise<Entry[]> {
   const entries = await ctx.query(sql<Entry>`
     select distinct on (1) answers #>> '{member,memberId}' as member_id, answers #>> '{member,name}' as name, answers ->> 'unit' as about, answers -> 'field' as fields
@@ -79,7 +82,12 @@ export async function listEntries(ctx: Context, { path }: Assessment): Promise<E
   return entries.filter(({ memberId }) => isId(memberId))
 }
 
-/** Gives the post, or gives it again. @param field of the request that asks for it @returns its id @throws DomainError POSTS_SEPARATE */
+/**
+ * Grants or restores the EXPERT post.
+ * @param field the request field to name in an error
+ * @returns the post ID
+ * @throws DomainError POSTS_SEPARATE
+ */
 export async function givePost(
   ctx: Context,
   services: Services,
@@ -98,7 +106,10 @@ export async function givePost(
   return services.identity.putPost(ctx, { ...(id === undefined ? {} : { id }), accountId, role: 'EXPERT', nodeId: organisationId })
 }
 
-/** Whoever is in the pool already keeps their answer, and gets these fields. @throws DomainError INVALID, WRONG_STATE, SAME_PERSON, POSTS_SEPARATE */
+/**
+ * Invites experts. One who is already in the pool keeps their reply and gets the given fields of expertise.
+ * @throws DomainError INVALID, WRONG_STATE, SAME_PERSON, POSTS_SEPARATE
+ */
 export async function invite(ctx: Context, services: Services, assessment: Assessment, { experts }: BodyOf<typeof contract.inviteExperts>) {
   mustBeOpen(assessment)
   const { county, id: assessmentId, organisationId, organisationName, path, title } = assessment
@@ -119,7 +130,7 @@ export async function invite(ctx: Context, services: Services, assessment: Asses
       throw refuse('INVALID', '请从专家名册，或本级和下级的党员里选。', 'Choose from the register of experts, or a member here or below.')
     const accountId = accounts.get(memberId)
     const known = await ctx.find(sql<{ name: string }>`select name from platform.account where id = ${accountId ?? null}`)
-    // Whoever keeps a register could write any id beside a name.
+    // A register's editor could enter any member ID, so the name must match the account.
     if (accountId === undefined || (!names.has(memberId) && known?.name !== name))
       throw refuse('INVALID', `${name}还没有账号，请本人先用手机号登录一次。`, `${name} has no account yet: ask them to sign in once.`)
     if (accountId === ctx.caller.account?.id)
@@ -150,7 +161,7 @@ export async function invite(ctx: Context, services: Services, assessment: Asses
   }
 }
 
-/** Ends the posts that came with the invitations: when the assessment is closed. */
+/** Ends the posts granted with the invitations. Called when the assessment is closed. */
 export async function dismissExperts(ctx: Context, services: Pick<Services, 'identity' | 'forget'>, assessment: Assessment): Promise<void> {
   const experts = await ctx.query(
     sql<{ accountId: string; postId: string }>`select account_id, post_id from assessments.expert where ${of(assessment)}`,

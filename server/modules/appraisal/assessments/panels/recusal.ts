@@ -1,6 +1,7 @@
 /**
- * Standing aside 回避, at any time until the assessment is closed. The seat stays on record and its scores count no more; another is drawn for it, who
- * scores alone like everybody else. Nobody ever sits in two panels that still have sessions ahead: the schedule relies on that.
+ * Recusal (回避), allowed until the assessment is closed. The seat stays on record, but its scores no longer count. A replacement is drawn
+ * and scores independently like the other experts.
+ * The scheduler relies on one invariant: an expert is never in two panels that both have unfinished sessions.
  */
 import type { BodyOf } from '#contract/operation'
 import * as contract from '#contract/appraisal/panels'
@@ -36,7 +37,7 @@ export interface Vacancy {
   at: string
 }
 
-/** The oldest first. */
+/** Lists the vacated seats, oldest first. */
 export const vacanciesOf = (ctx: Context, { county, id }: Assessment): Promise<Vacancy[]> =>
   ctx.query(sql<Vacancy>`
     select v.session_id, s.unit_id, v.left_id, v.field, v.seed, v.among, v.drawn_id, v.at
@@ -57,13 +58,13 @@ async function vacate(ctx: Context, services: Services, assessment: Assessment, 
   ctx.happened('assessments.seat.recused', officeOf(assessment), sessionId, { person: null, data: { assessmentId: assessment.id } })
 }
 
-/** Where the chair has gone, one of those who stay leads. */
+/** Makes a remaining expert the chair if the chair has left. */
 const keepChair = (ctx: Context, { county, id }: Unit) =>
   ctx.query(sql`
     update assessments.seat set chairs = true where county = ${county} and session_id = ${id} and account_id = (
       select account_id from assessments.seat where county = ${county} and session_id = ${id} and recused_at is null order by chairs desc, account_id limit 1)`)
 
-/** Who could take a seat here. Those who stand in for this panel already go first, so that the others stay free for other panels. */
+/** Lists the experts who can fill a seat. Prefers those already serving on this panel, so that the others stay free for other panels. */
 function candidatesFor(unit: Unit, units: readonly Unit[], pool: readonly Expert[]): Expert[] {
   const panelOf = ({ accountId }: Expert) => units.find((each) => isAhead(each) && sits(each, accountId))?.panel
   const isAway = ({ away }: Expert) =>
@@ -82,7 +83,7 @@ function candidatesFor(unit: Unit, units: readonly Unit[], pool: readonly Expert
   return standingIn.length > 0 ? standingIn : there.filter((expert) => panelOf(expert) === undefined)
 }
 
-/** Of the pool, who does not work at the office, where marks are read once they are open. */
+/** Filters out experts who work at the assessing office, because the office can read the marks once they are revealed. */
 async function outsideOffice(ctx: Context, assessment: Assessment, pool: readonly Expert[]): Promise<Expert[]> {
   const inside = await ctx.query(sql<{ id: string }>`
     select a.id from platform.account a where a.id = any(${pool.map(({ accountId }) => accountId)}::uuid[])
@@ -91,8 +92,10 @@ async function outsideOffice(ctx: Context, assessment: Assessment, pool: readonl
 }
 
 /**
- * Draws for every seat that is empty. The seed is made with the lot: whoever knew it before could invite the one it would draw.
- * @param vacated sessions that somebody has just left @returns what became of each seat
+ * Draws a replacement for every vacant seat. The seed is generated only now: a user who knew it earlier could invite the expert that it
+ * would select.
+ * @param vacated sessions that an expert has just left
+ * @returns a message with the outcome for each seat
  */
 export async function fillSeats(ctx: Context, assessment: Assessment, vacated: readonly Unit[] = []): Promise<LocalizedText[]> {
   mustBeOpen(assessment)
@@ -150,7 +153,7 @@ async function expertIn(ctx: Context, assessment: Assessment, accountId: string)
   return expert
 }
 
-/** The office hears what an expert has done, and the expert what the office has noted. */
+/** Notifies the office if the expert made the change, and the expert if the office did. */
 async function tellOtherSide(
   ctx: Context,
   assessment: Assessment,
@@ -179,8 +182,10 @@ const hasScored = async (ctx: Context, unit: Unit, accountId: string): Promise<b
   (await ctx.find(sql`select from assessments.score where ${seatOf(unit, accountId)} limit 1`)) !== undefined
 
 /**
- * Declared twice, it counts once. The office reads the marks, so one person there does not drop those that were given: another agrees, who is no party.
- * @returns what has followed @throws DomainError NOT_FOUND, WRONG_STATE, SAME_PERSON, AGREEMENT_NEEDED
+ * Records a conflict of interest and recuses the expert. Idempotent. The office can read the marks, so it needs approval from an uninvolved
+ * second person to drop marks already given.
+ * @returns messages that describe the effects
+ * @throws DomainError NOT_FOUND, WRONG_STATE, SAME_PERSON, AGREEMENT_NEEDED
  */
 export async function declare(
   ctx: Context,
@@ -234,7 +239,11 @@ export async function declare(
   return said
 }
 
-/** Whoever leaves keeps the seats in which they have scored, and their post for these. @returns what has followed @throws DomainError NOT_FOUND, WRONG_STATE */
+/**
+ * Records an expert's reply to the invitation. An expert who leaves keeps the seats in which they have scored, and the post for those.
+ * @returns messages that describe the effects
+ * @throws DomainError NOT_FOUND, WRONG_STATE
+ */
 export async function answer(
   ctx: Context,
   services: Services,

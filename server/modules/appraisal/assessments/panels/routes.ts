@@ -42,7 +42,7 @@ async function panelsOf(ctx: Context, assessment: Assessment): Promise<ReturnsOf
   }
 }
 
-/** A draw or a schedule that cannot be had may take a core for a moment. */
+/** Concurrency limit: an unsolvable draw or schedule can occupy a CPU core for a moment. */
 const solving = { atOnce: 2, mostWaiting: 20 }
 
 export const panelRoutes = (services: Services): RouteHandler[] => [

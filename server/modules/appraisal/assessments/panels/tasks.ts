@@ -1,4 +1,4 @@
-/** What waits for the office, for an expert and for a unit, up to the day of the sessions. */
+/** Tasks for the office, experts and units, up to the day of the sessions. */
 import { holds } from '#contract/roles'
 import type { Context, Post, LocalizedText, Task } from '#platform'
 import { clockOf, dayOf } from '#rules'
@@ -78,7 +78,7 @@ const taskOf = (post: Post, id: string, [what, href, title, note, act]: Said): T
 
 const answer = { zh: '答复', en: 'Answer' }
 
-/** A unit is asked whether it can come; on the day its time stands there until the panel begins. */
+/** Asks a unit to confirm its appointment. On the day, shows the time until the panel begins. */
 function ofUnit(ctx: Context, post: Post, { sessionId, start, talkStart, end }: Appointed, isConfirmed: boolean): Task[] {
   if (!isConfirmed && Date.parse(start) > ctx.now.getTime()) {
     const { zh, en } = momentInWords(talkStart)

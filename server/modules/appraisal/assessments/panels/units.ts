@@ -1,4 +1,4 @@
-/** The sessions of an assessment with their seats, and the people who speak for a unit or for the office. */
+/** An assessment's sessions with their seats, and the accounts that represent a unit or the office. */
 import type { z } from 'zod'
 import type { Appointment, Away } from '#contract/appraisal/panels'
 import { holds, type Permission, roleNames } from '#contract/roles'
@@ -12,7 +12,7 @@ export interface Unit extends Session {
   away: z.output<typeof Away>
   announcedAt: string | null
   isConfirmed: boolean
-  /** The chair first; also who stood aside. */
+  /** Chair first. Includes recused experts. */
   seats: { accountId: string; name: string; chairs: boolean; recused: boolean }[]
 }
 
@@ -23,10 +23,10 @@ export const listUnits = (ctx: Context, where: RawBuilder<unknown>): Promise<Uni
       from assessments.seat e where e.county = s.county and e.session_id = s.id), '[]') as seats
     from assessments.session s where ${where} order by area_code, unit_name`)
 
-/** In the order of areas. A unit that was merged or dissolved before its session needs neither a panel nor a time. */
+/** Lists the sessions, ordered by area. Skips units merged or dissolved before their session, which need no panel or time. */
 export const unitsOf = (ctx: Context, assessment: Assessment) => listUnits(ctx, sql`${of(assessment)} and not ${isVoid}`)
 
-/** The same, and none of them begins meanwhile. */
+/** Like `unitsOf`, but locks the sessions so that none can begin during the transaction. */
 export async function holdUnits(ctx: Context, assessment: Assessment): Promise<Unit[]> {
   await ctx.query(sql`select from assessments.session where ${of(assessment)} order by id for no key update`)
   return unitsOf(ctx, assessment)
@@ -35,12 +35,12 @@ export async function holdUnits(ctx: Context, assessment: Assessment): Promise<U
 export const sitting = ({ seats }: Unit) => seats.filter(({ recused }) => !recused)
 export const sits = (unit: Unit, accountId: string): boolean => sitting(unit).some((seat) => seat.accountId === accountId)
 
-/** Does it still take the time of its people? */
+/** Returns true if the session is waiting, running or interrupted, so it still needs its participants' time. */
 export const isAhead = ({ state }: Unit): boolean => state === 'WAITING' || state === 'HOLDING' || state === 'INTERRUPTED'
 
 export type Appointed = z.output<typeof Appointment>
 
-/** What its people were told; nothing while they were not. */
+/** Returns the announced appointment as a one-element array, or an empty array before the announcement. */
 export function appointmentOf(unit: Unit): Appointed[] {
   const { id: sessionId, unitId, unitName, state, panel, room, startsAt, minutes, readingMinutes } = unit
   if (panel === null || room === null || startsAt === null || minutes === null) return []
@@ -51,10 +51,11 @@ export function appointmentOf(unit: Unit): Appointed[] {
   ]
 }
 
+/** Returns the announced appointments, sorted by start time and room. */
 export const inTime = (units: readonly Unit[]): Appointed[] =>
   units.flatMap(appointmentOf).toSorted((a, b) => a.start.localeCompare(b.start) || a.room - b.room)
 
-/** 12月28日 10:45, in Asia/Shanghai. */
+/** Formats a timestamp like 12月28日 10:45, in Asia/Shanghai. */
 export function momentInWords(moment: string): LocalizedText {
   const { zh, en } = formatDay(dayOf(new Date(moment)))
   return { zh: `${zh} ${clockOf(moment)}`, en: `${en}, ${clockOf(moment)}` }

@@ -1,4 +1,7 @@
-/** 考核申诉 (procedures/membership/assessmentAppeal.ts): who may appeal until when, who is kept from deciding, and the finding that follows when it is upheld. */
+/**
+ * Step hooks for assessment appeals (考核申诉, procedures/membership/assessmentAppeal.ts): who may appeal and until when, who must not
+ * decide, and the finding that an upheld appeal creates.
+ */
 import type { StepHooks, CaseDetail } from '#modules/core/cases'
 import { Appealed } from '#contract/appraisal/results'
 import { domainError, type Context, DomainError, insert, isOneOf, type RawBuilder, sql, validationError } from '#platform'
@@ -14,33 +17,36 @@ import { changedMeanwhile } from './feedback.ts'
 
 const amiss = (zh: string, en: string) => validationError('INVALID', 'body.answers.about', zh, en)
 
-/** SQL: did the account `a` sit in the panel, tell a version or make a finding, or does it belong to the unit? */
+/** SQL condition: account `a` sat on the panel, released a version, made a finding or belongs to the unit. */
 async function hadHand(ctx: Context, session: Session): Promise<RawBuilder<boolean>> {
   const all = await Promise.all([seatsOf(ctx, session), versionsOf(ctx, session), findingsOf(ctx, session)])
-  // Whoever upheld an appeal against one line has not judged the others.
+  // Upholding an appeal on one line does not exclude a person from deciding other lines.
   const accounts = all.flat().flatMap((each) => ('byAppeal' in each && each.byAppeal ? [] : [each.accountId]))
   return sql<boolean>`(${isOneOf({ accounts })} or ${belongsTo(session)})`
 }
 
-/** Whoever could otherwise decide, at the office or above it. */
+/** Lists the accounts at or above the office that must not decide this appeal. */
 async function keptApart(ctx: Context, { session, assessment }: Sitting, code: string): Promise<string[]> {
   const judges = await atOfficeOrAbove(ctx, assessment, await hadHand(ctx, session))
   const upheld = (await findingsOf(ctx, session)).filter((finding) => finding.code === code)
   return [...new Set([...judges, ...upheld.map(({ accountId }) => accountId)])]
 }
 
-/** The line as it was told last. */
+/** Finds a line in the latest released version. */
 const lineOf = async (ctx: Context, session: Session, code: string): Promise<ToldLine | undefined> =>
   (await versionsOf(ctx, session))[0]?.feedback.lines.find((line) => line.code === code)
 
-/** What an appeal is about; its session is held. */
+/** Loads the subject of an appeal and locks its session. */
 async function aboutOf(ctx: Context, { life }: Pick<CaseDetail, 'life'>) {
   const about = Appealed.parse(life.answers['about'])
   const session = await ctx.get(sql<Session>`select * from assessments.session where id = ${about.sessionId} for no key update`)
   return { ...about, session, assessment: await assessmentOf(ctx, session) }
 }
 
-/** What is to be found instead. No appeal leaves a unit worse off. @throws DomainError INVALID */
+/**
+ * Returns the finding's value for an upheld appeal. It must improve the unit's score.
+ * @throws DomainError INVALID
+ */
 function corrected(line: ToldLine, said: Answers): number {
   if (line.kind === 'VETO') return 0
   const asked = Number(said['corrected']) * 100
@@ -57,7 +63,7 @@ function corrected(line: ToldLine, said: Answers): number {
 }
 
 export const ofAppeals: Partial<StepHooks> = {
-  // It begins at a line of the result.
+  // An appeal can be opened only from a line of the result.
   isOffered: () => Promise.resolve(false),
   async opens(ctx, _services, { organisation }, said) {
     const about = Appealed.safeParse(said['about']).data
@@ -89,7 +95,7 @@ export const ofAppeals: Partial<StepHooks> = {
       apart: await keptApart(ctx, sitting, line.code),
     }
   },
-  // Somebody may have lent a hand, or come to the unit, since it was opened.
+  // Check again: the caller may have become involved, or joined the unit, since the appeal was opened.
   async brings(ctx, whole, step) {
     if (step === 'withdraw') return {}
     const { session } = await aboutOf(ctx, whole)

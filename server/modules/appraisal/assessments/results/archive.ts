@@ -1,4 +1,7 @@
-/** Everything of a closed assessment as one zip: its rows as JSON, the letters, the checksum of each file, and the platform's signature over those. */
+/**
+ * Exports a closed assessment as a zip: its rows as JSON, the feedback letters, a checksum per file, and the platform's signature of the
+ * checksums.
+ */
 import { createHash } from 'node:crypto'
 import { buffer } from 'node:stream/consumers'
 import { ZipFile } from 'yazl'
@@ -14,7 +17,7 @@ import { standingOf } from '../panels/plan.ts'
 import { type Assessment, sessionsOf } from '../read.ts'
 import { type Told, versionsOf } from './result.ts'
 
-/** Tables by what their file is called, each with its order. An expert's own pad and notes are no part of the record. */
+/** Maps each file name to its table and sort order. Experts' private drafts and notes are not archived. */
 const ofAssessment: Readonly<Record<string, [table: string, order: string]>> = {
   '1_方案/各版方案和试算': ['edition', 'x.number'],
   '2_抽签/专家库': ['expert', 'x.name, x.account_id'],
@@ -81,7 +84,7 @@ async function rowsOf(ctx: Context, { county, id }: Assessment): Promise<Map<str
 
 type Unit = Sitting & { versions: Told[] }
 
-/** Bands alone: a column of totals would be sorted. */
+/** The overview lists only bands, because readers would use totals to rank the units. */
 const overview = (title: string, units: readonly Unit[]) =>
   workbook<Unit>(
     '等次',
@@ -108,14 +111,17 @@ function signed(files: ReadonlyMap<string, Buffer>, { secrets }: Services, mtime
   return buffer(zip.outputStream)
 }
 
-/** Not before it is closed: until then marks and the seed of the draw are not everybody's in the office to read. @returns what writes it */
+/**
+ * Reads the data for the archive. The assessment must be closed: until then, not all office staff may read the marks and the draw's seed.
+ * @returns a function that builds the zip
+ */
 export async function readArchive(ctx: Context, services: Services, assessment: Assessment) {
   if (assessment.state !== 'CLOSED')
     throw domainError('WRONG_STATE', '考核结束以后才能打包。', 'The archive is made once the assessment is closed.')
   const files = await rowsOf(ctx, assessment)
   const units: Unit[] = []
   for (const session of await sessionsOf(ctx, assessment)) {
-    // It names who gave which mark.
+    // The archive shows which expert gave each mark.
     await refuseOwnUnit(ctx, session)
     units.push({ session, assessment, versions: await versionsOf(ctx, session) })
   }
@@ -124,7 +130,7 @@ export async function readArchive(ctx: Context, services: Services, assessment: 
   const title = `${assessment.organisationName}${assessment.title}档案`
   return async () => {
     for (const unit of units) {
-      // Two units may have one name.
+      // Two units may have the same name.
       const isTwin = units.some((other) => other !== unit && other.session.unitName === unit.session.unitName)
       for (const told of unit.versions)
         files.set(`6_结果/反馈意见书/${isTwin ? `${unit.session.id}/` : ''}${letterName(unit, told)}`, await writeLetter(unit, told))

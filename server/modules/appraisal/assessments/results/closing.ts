@@ -1,11 +1,11 @@
-/** Closing an assessment: no result changes any more, and its experts' posts end. */
+/** Closing an assessment freezes its results and ends its experts' posts. */
 import { resultStates } from '#contract/appraisal/results'
 import { domainError, type Context, type LocalizedText, type Services, sql, update } from '#platform'
 import { dismissExperts } from '../panels/pool.ts'
 import { type Assessment, officeOf, sessionsOf } from '../read.ts'
 import { type Standing, standingsOf } from './result.ts'
 
-/** What keeps it open. */
+/** Returns the reason why the assessment cannot be closed yet, or null. */
 export async function obstacleTo(
   ctx: Context,
   { county, id, state }: Assessment,
@@ -29,7 +29,10 @@ export async function obstacleTo(
   }
 }
 
-/** The assessment must be held by the transaction. @throws DomainError WRONG_STATE */
+/**
+ * Closes an assessment that the caller has locked.
+ * @throws DomainError WRONG_STATE
+ */
 export async function close(ctx: Context, services: Services, assessment: Assessment): Promise<void> {
   const { county, id, state } = assessment
   if (state === 'CLOSED') return

@@ -1,4 +1,4 @@
-/** Telling a unit its result 反馈: what it would be told now, and the version that is written when it is. */
+/** Releasing a result to its unit (反馈): builds the draft and stores it as a new version. */
 import type { z } from 'zod'
 import { bands } from '#contract/appraisal/assessments'
 import type { BodyOf } from '#contract/operation'
@@ -13,7 +13,7 @@ import { appealEnds, isToTell, resultStanding, type RestsOn, type Standing, vers
 
 type Draft = z.output<typeof Feedback>
 
-/** Who stood aside is not said: the unit could tell their marks from the difference. */
+/** Explains why a result changed. A recused expert is not named, because the unit could infer their marks from the difference. */
 function causesOf(then: RestsOn, now: RestsOn, findings: readonly Finding[], lines: readonly ToldLine[]): LocalizedText[] {
   const panel =
     now.recusals > then.recusals
@@ -35,7 +35,10 @@ function causesOf(then: RestsOn, now: RestsOn, findings: readonly Finding[], lin
   return [...panel, ...found]
 }
 
-/** What the office chose and wrote for the last version stays, as far as it still fits. @returns null when there is nothing to tell */
+/**
+ * Builds the next version. Keeps the office's choices and texts from the previous version where they still apply.
+ * @returns null if there is nothing to release
+ */
 export async function draftOf(ctx: Context, { session, assessment }: Sitting, standing: Standing): Promise<Draft | null> {
   if (!isToTell(standing)) return null
   const [findings, scores, [last]] = await Promise.all([findingsOf(ctx, session), scoresThatCount(ctx, session), versionsOf(ctx, session)])
@@ -77,8 +80,10 @@ function withWords(draft: Draft, { toMend, strengths, help }: Written): Draft {
 }
 
 /**
- * The session must be held by the transaction. What was told already is not told again.
- * @param seen as the office read it @param written without, what is proposed: that is no judgement, so somebody of the unit may do it too
+ * Releases a result and notifies the unit. Does nothing if it is already released. The caller must have locked the session.
+ * @param seen the change counter that the office last read
+ * @param written the office's edits. Without them the generated draft is used; that involves no judgement, so a member of the unit may also
+ * release it.
  * @throws DomainError WRONG_STATE, STALE_VERSION, SAME_PERSON, INVALID
  */
 export async function tellUnit(ctx: Context, services: Services, sitting: Sitting, seen: number, written?: Written): Promise<void> {
@@ -131,7 +136,10 @@ export async function tellUnit(ctx: Context, services: Services, sitting: Sittin
   })
 }
 
-/** The session must be held by the transaction. @throws DomainError WRONG_STATE, STALE_VERSION */
+/**
+ * Records that the unit has no objection. The caller must have locked the session.
+ * @throws DomainError WRONG_STATE, STALE_VERSION
+ */
 export async function accept(ctx: Context, sitting: Sitting, number: number): Promise<void> {
   const { county, id, path } = sitting.session
   const standing = await resultStanding(ctx, sitting)

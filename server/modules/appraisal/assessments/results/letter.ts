@@ -1,4 +1,4 @@
-/** 反馈意见书: one version of a result on A4. The same version is the same file. */
+/** The feedback letter (反馈意见书): one version of a result as an A4 PDF. A version always produces the same file. */
 import { bands, indicatorKinds } from '#contract/appraisal/assessments'
 import { centred, formatDay, fileName, fonts, PdfDocument, small } from '#modules/portal/papers'
 import { dayOf, formatPoints, type ToldLine } from '#rules'
@@ -9,7 +9,7 @@ import { appealEnds, type Told } from './result.ts'
 export const letterName = ({ session, assessment }: Sitting, { feedback: { number } }: Told): string =>
   fileName([session.unitName, assessment.title, number === 1 ? '反馈意见书' : `反馈意见书（第${number}版）`], 'pdf')
 
-/** The table begins a page, unless so much of one is left. */
+/** The table starts on a new page if less than this height (in PDF points) is left. */
 const tableBegins = 300
 
 function rowOf(line: ToldLine) {

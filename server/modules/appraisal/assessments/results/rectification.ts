@@ -1,6 +1,6 @@
 /**
- * What a unit puts right 整改: the lines of its result that say so. Where a formula gives the line, the same formula over the records since shows how it stands,
- * and nobody reports anything. The others are cases (procedures/membership/assessmentMending.ts).
+ * Rectification (整改) of the result lines marked `toMend`. For a line with a formula, the same formula over later records shows the
+ * progress, so the unit reports nothing. The other lines become cases (procedures/membership/assessmentMending.ts).
  */
 import { randomUUID } from 'node:crypto'
 import type { z } from 'zod'
@@ -22,20 +22,20 @@ const casesOf = (ctx: Context, { county, id }: Session) =>
   ctx.query(sql<Pick<Item, 'code' | 'state'> & { id: string; done: string | null }>`
     select id, code, state, done from assessments.mending where county = ${county} and session_id = ${id} and state <> 'DROPPED'`)
 
-/** A line in one sentence: its sum, and what was said with it. */
+/** Formats a result line: its calculation, then the finding's reason or the rubric level reached. */
 export function lineInWords({ sentence, reached, reason }: ToldLine): LocalizedText {
   const said = reason ?? reached
   return said === null ? sentence : { zh: `${sentence.zh}。${said}`, en: `${sentence.en}. ${said}` }
 }
 
-/** The office, as the cases of a result name it. */
+/** The assessing office as a form value for appeal and rectification cases. */
 export const chosenOffice = ({ organisationId, organisationName }: Assessment): Chosen => ({
   entryId: organisationId,
   name: organisationName,
   organisationId,
 })
 
-/** Opens the cases that a version asks for, and ends those that it no longer does. */
+/** Opens the rectification cases that a version requires, and drops those that it no longer requires. */
 export async function followMending(ctx: Context, services: Services, { session, assessment }: Sitting, lines: readonly ToldLine[]) {
   const wanted = lines.filter(({ toMend, fromRecords }) => toMend && !fromRecords)
   const there = await casesOf(ctx, session)
@@ -83,7 +83,7 @@ function shownBy(year: number, { kind }: ToldLine, found: number | null): Locali
   return { zh: `按${year}年的记录，${zh}。`, en: `By the records of ${year}, ${en}.` }
 }
 
-/** The records that count are those of the year after, as soon as it has begun. */
+/** Lists the rectification items with their status. Uses the next year's records once that year has begun. */
 export async function mendingOf(ctx: Context, { session, assessment }: Sitting): Promise<Item[]> {
   const lines = (await versionsOf(ctx, session))[0]?.feedback.lines.filter(({ toMend }) => toMend) ?? []
   if (lines.length === 0) return []
@@ -101,7 +101,7 @@ export async function mendingOf(ctx: Context, { session, assessment }: Sitting):
   })
 }
 
-/** What the same office asked of the same unit a year before. */
+/** Lists the rectification items that the same office gave the same unit in the previous year. */
 export async function lastYearOf(ctx: Context, { session: { county, unitId }, assessment }: Sitting): Promise<Item[]> {
   const session = await ctx.find(sql<Session>`
     select s.* from assessments.assessment a join assessments.session s on s.county = a.county and s.assessment_id = a.id

@@ -1,9 +1,13 @@
 /**
- * How it stands with a unit's result, and what it has been told.
+ * The status and released versions of a unit's result. The status is derived from the rows and never stored.
  *
- * UNSETTLED until the panel has settled, then READY. Once TOLD it is open to appeal, APPEALED while one is decided, and FINAL when the time is over or the
- * unit has no objection. Whenever scores, recusals or findings are more than the last version rests on, it is REOPENED while the panel is at work, then
- * CHANGED until the next version is told. Nothing of this is stored: it follows from the rows.
+ * - UNSETTLED: the panel has not settled the scores.
+ * - READY: settled, but not released.
+ * - TOLD: released and open to appeal.
+ * - APPEALED: an appeal is pending.
+ * - FINAL: the appeal period is over, or the unit has no objection.
+ * - REOPENED: released, but the panel is working on it again.
+ * - CHANGED: scores, recusals or findings were added since the last version, so a new version must be released.
  */
 import type { z } from 'zod'
 import type { Feedback, Result, resultStates } from '#contract/appraisal/results'
@@ -30,13 +34,13 @@ export interface Told {
 export interface Standing {
   session: Session
   state: (typeof resultStates)[number]
-  /** Of the last version; 0 before the first. */
+  /** The latest version number, or 0 before the first release. */
   number: number
   band: Band | null
   toldOn: string | null
   appealUntil: string | null
   restsOn: RestsOn
-  /** Goes on with whatever the result rests on. */
+  /** Change counter: increases with each score, recusal and finding. */
   seen: number
 }
 
@@ -53,11 +57,11 @@ interface Row {
 
 export const sumOf = ({ scores, recusals, findings }: RestsOn): number => scores + recusals + findings
 
-/** By the calendar of the unit's place, as it is known today. Source: ASSESS-APPEAL. */
+/** Returns the last day for an appeal, by the current working-day calendar of the unit's area. Source: ASSESS-APPEAL. */
 export const appealEnds = ({ county, areaCode }: Session, toldOn: string): string =>
   nextWorkingDay(toldOn, areaCode.slice(0, 6), count('ASSESS-APPEAL', 'workingDays', { on: toldOn, at: county }))
 
-/** In the order of the sessions. */
+/** Returns the result status of each session, in the order given. */
 export async function standingsOf(ctx: Context, assessment: Assessment, sessions: readonly Session[]): Promise<Standing[]> {
   const its = sql`x.county = ${assessment.county} and x.session_id = s.id`
   const rows = await ctx.query(sql<Row>`
@@ -77,7 +81,7 @@ export async function standingsOf(ctx: Context, assessment: Assessment, sessions
     const toldOn = row.toldAt === null ? null : dayOf(new Date(row.toldAt))
     const ends = toldOn === null || row.isAccepted || assessment.state === 'CLOSED' ? null : appealEnds(session, toldOn)
     const appealUntil = ends !== null && ends >= dayOf(ctx.now) ? ends : null
-    // A unit sees no scores, so it counts none.
+    // A unit cannot read scores, so its count is 0. Use at least the count stored with the last version.
     const restsOn = { ...row.now, scores: Math.max(row.now.scores, row.then?.scores ?? 0) }
     const state = stateOf(session, { ...row, now: restsOn }, appealUntil)
     return [{ session, state, number: row.number ?? 0, band: row.band, toldOn, appealUntil, restsOn, seen: sumOf(restsOn) }]
@@ -94,18 +98,18 @@ function stateOf({ state }: Session, { now, then, isAppealed }: Row, appealUntil
 
 export async function resultStanding(ctx: Context, { assessment, session }: Sitting): Promise<Standing> {
   const [standing] = await standingsOf(ctx, assessment, [session])
-  if (standing === undefined) throw new Error('a session without a standing')
+  if (standing === undefined) throw new Error('no result status found for the session')
   return standing
 }
 
 export const isToTell = ({ state }: Pick<Standing, 'state'>): boolean => state === 'READY' || state === 'CHANGED'
 
-/** The newest first. */
+/** Lists the released versions, newest first. */
 export const versionsOf = (ctx: Context, { county, id }: Pick<Session, 'county' | 'id'>): Promise<Told[]> =>
   ctx.query(sql<Told>`
     select feedback, rests_on, account_id, by_name, told_at from assessments.result where county = ${county} and session_id = ${id} order by number desc`)
 
-/** The oldest first. */
+/** Lists a session's appeals, oldest first. */
 export const appealsOf = (ctx: Context, { county, id }: Session) =>
   ctx.query(sql<z.output<typeof Result>['appeals'][number]>`
     select id as case_id, number, code, grounds, state, due_on, reason from assessments.appeal

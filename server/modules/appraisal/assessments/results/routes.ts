@@ -29,7 +29,7 @@ async function present(ctx: Context, sitting: Sitting, { state, appealUntil }: S
   }
 }
 
-/** @param number of the version; without, the last */
+/** @param number the version number; defaults to the latest */
 async function letterOf(ctx: Context, sitting: Sitting, number?: number) {
   const told = (await versionsOf(ctx, sitting.session)).find(({ feedback }) => feedback.number === (number ?? feedback.number))
   if (told === undefined)
@@ -69,7 +69,7 @@ export const resultRoutes = (services: Services): RouteHandler[] => [
     done(tellUnit(ctx, services, await getSession(ctx, node, params.sessionId, lock), seen, written)),
   ),
   handle(contract.tellResults, async (ctx, { node, params, body }) => {
-    // Held in one order, so that two who tell at once do not wait for each other.
+    // Lock the sessions in ID order, so that two concurrent releases cannot deadlock.
     for (const { sessionId, seen } of body.units.toSorted((a, b) => (a.sessionId < b.sessionId ? -1 : 1))) {
       const sitting = await getSession(ctx, node, sessionId, lock)
       if (sitting.assessment.id !== params.assessmentId) throw new DomainError('NOT_FOUND')

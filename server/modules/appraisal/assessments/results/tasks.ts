@@ -1,4 +1,4 @@
-/** What waits after scores are settled. Appeals and what is put right are cases, and stand on 今天 as all cases do. */
+/** Tasks that follow settled scores. Appeals and rectifications are cases, so the cases module lists them on the Today (今天) page. */
 import { holds } from '#contract/roles'
 import { type Context, type LocalizedText, sql, type Task } from '#platform'
 import { obstacleTo } from './closing.ts'

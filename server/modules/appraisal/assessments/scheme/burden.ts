@@ -1,4 +1,4 @@
-/** An assessment asks for nothing that is on record, and for no new material. Source: 国办函〔2026〕12号. */
+/** Checks that an assessment asks units for no data already on record and for no new material. Source: 国办函〔2026〕12号. */
 import { z } from 'zod'
 import { operations } from '#contract'
 import { assessed, type Indicator, type Scheme } from '#contract/appraisal/assessments'
@@ -8,17 +8,17 @@ import type { BurdenMeter } from '#contract/appraisal/schemes'
 
 const material =
   /上传(?!下达)|截图|截屏|填报|报送|(提交|提供|另交|附上)[^，。；]{0,12}?(材料|台账|照片|图片|视频|报告|报表|表格|佐证|证明)|\bupload|\bscreenshot|\b(submit|hand in|send in)\b/gi
-/** Within the same clause. */
+/** Matches a negation earlier in the same clause. */
 const isDenied = /(不用|不必|无需|无须|不得|不要求|\bno\b|\bnot\b|\bnever\b)[^，。；,.;]*$/i
 
-/** Each text of an indicator, by its field. */
+/** Returns each text of an indicator with its field name. */
 export const textsOf = ({ name, about = '', rubric = [] }: z.output<typeof Indicator>): [field: string, text: string][] => [
   ['name', name],
   ['about', about],
   ...rubric.map(({ words }): [string, string] => ['rubric', words]),
 ]
 
-/** Where a text asks for it; saying that it is not asked for is no asking. */
+/** Finds the first match in the text that is not negated. For example, "no upload" is not a request to upload. */
 export const askedIn = (text: string, what = material): RegExpExecArray | undefined =>
   text.matchAll(what).find(({ index }) => !isDenied.test(text.slice(0, index)))
 
@@ -40,11 +40,11 @@ function fieldsOf(shape: Shape, name: string): { name: string; shape: Shape }[] 
   return shape.type === 'null' ? [] : [{ name, shape }]
 }
 
-/** What a page sends by itself: ids, and which version was seen. */
+/** False for fields that the page fills in automatically: IDs and version numbers. */
 const isTyped = ({ name, shape }: { name: string; shape: Shape }) =>
   /file/i.test(name) || (shape.format !== 'uuid' && !['version', 'number', 'edition', 'turn'].includes(name))
 
-/** For each field that a unit can send: is it a figure or a file, which records give? Its own words are neither. */
+/** Returns one flag per field that a unit can submit: true for a number or file, which would duplicate the records; false otherwise. */
 export const fieldsOfUnit = (among: readonly Operation[]): boolean[] =>
   among
     .filter(({ path, access }) => path.startsWith(assessed.path) || ('may' in access && access.may === assessed.access.may))

@@ -1,4 +1,4 @@
-/** The period in which units say what they think of a scheme, and the office answers each. Source: ASSESS-COMMENTS. */
+/** The consultation period: units comment on a scheme, and the office replies to each comment. Source: ASSESS-COMMENTS. */
 import type { BodyOf, ReturnsOf } from '#contract/operation'
 import { holds } from '#contract/roles'
 import * as contract from '#contract/appraisal/schemes'
@@ -21,10 +21,14 @@ import { addWorkingDays, count, formatDay, dayOf } from '#rules'
 import { answering, type Assessment, getAssessed, getAssessment } from '../read.ts'
 import { commentsOf, periodOf, unitsOf, workOn } from './progress.ts'
 
-/** Of one unit in one assessment. */
+/** Per unit and assessment. */
 const mostComments = 30
 
-/** Tells those who answer for each unit. @param notice `once` is said of each session @param only this session */
+/**
+ * Notifies the representatives of each unit.
+ * @param notice the session ID is appended to its deduplication key `once`
+ * @param only notify only the unit of this session
+ */
 export async function tellUnits(
   ctx: Context,
   assessment: Assessment,
@@ -46,7 +50,7 @@ export async function tellUnits(
 
 const askedOnce = (consulted: number | null) => `assessments.toComment:${consulted}`
 
-/** Nobody is asked for comments any more. */
+/** Retracts the notifications that ask for comments. */
 export async function stopAsking(ctx: Context, assessment: Assessment): Promise<void> {
   const [{ consulted }, units] = await Promise.all([periodOf(ctx, assessment), unitsOf(ctx, assessment)])
   await retractNotifications(
@@ -55,7 +59,7 @@ export async function stopAsking(ctx: Context, assessment: Assessment): Promise<
   )
 }
 
-/** Opens a period; what was said in an earlier one does not shorten it. */
+/** Opens a consultation period. Responses from an earlier period do not shorten it. */
 export async function askForComments(ctx: Context, assessment: Assessment, edition: number): Promise<void> {
   const { county, id, title } = assessment
   const today = dayOf(ctx.now)
@@ -82,11 +86,14 @@ export async function ownComments(ctx: Context, unit: Node, sessionId: string): 
   return { until: isOpen ? commentsUntil : null, hasSpoken: units.some((each) => each.sessionId === sessionId && each.hasSpoken), items }
 }
 
-/** @throws DomainError NOT_FOUND, ID_TAKEN, WRONG_STATE */
+/**
+ * Records a unit's comment. A null `text` means "no comments".
+ * @throws DomainError NOT_FOUND, ID_TAKEN, WRONG_STATE
+ */
 export async function comment(ctx: Context, unit: Node, sessionId: string, { id, text }: BodyOf<typeof contract.commentOnScheme>) {
   const { assessment, session } = await getAssessed(ctx, unit, sessionId)
   const { county } = session
-  // So that none arrives in the moment in which the scheme is published.
+  // Lock the assessment, so that no comment arrives while the scheme is being published.
   await getAssessment(ctx, { county, id: assessment.organisationId }, assessment.id, { lock: true })
   const before = await ctx.find(
     sql<{
@@ -110,14 +117,17 @@ export async function comment(ctx: Context, unit: Node, sessionId: string, { id,
       `That makes ${mostComments}; for more, speak to those who assess.`,
     )
   const row = { county, id, sessionId, path: session.path, consulted, text, byName: ctx.account.name }
-  // Another unit's comment of this id cannot be seen from here.
+  // Row-level security hides another unit's comment with the same ID, so only the insert can detect it.
   if ((await ctx.find(sql`${insert('assessments.comment', row)} on conflict do nothing returning id`)) === undefined)
     throw new DomainError('ID_TAKEN')
   await retractNotifications(ctx, [`${askedOnce(consulted)}:${sessionId}`])
   ctx.happened('assessments.comment.made', unit, sessionId)
 }
 
-/** Each is answered once. @throws DomainError NOT_FOUND, WRONG_STATE */
+/**
+ * Records the office's reply. A comment can have only one.
+ * @throws DomainError NOT_FOUND, WRONG_STATE
+ */
 export async function answerComment(ctx: Context, office: Node, assessmentId: string, said: BodyOf<typeof contract.answerSchemeComment>) {
   const { commentId, answer } = said
   const assessment = await getAssessment(ctx, office, assessmentId, { lock: true })
@@ -169,7 +179,7 @@ async function ofOffice(ctx: Context, office: Node): Promise<Waiting[]> {
   })
 }
 
-/** From the day on which last year's scheme was drafted, until there is one for this year. */
+/** Reminds the office to draft this year's scheme, from the anniversary of last year's first draft until a scheme exists. */
 async function toDraft(ctx: Context, office: Node): Promise<Waiting[]> {
   const year = Number(dayOf(ctx.now).slice(0, 4))
   const its = sql`a.county = ${office.county} and a.organisation_id = ${office.id}`

@@ -1,4 +1,4 @@
-/** The scheme that comes with the platform: 60 from what is on record anyway, 40 from the panel. A beginning, which each office changes. */
+/** The default scheme, which each office adapts: 60 points from existing records and 40 from the panel. */
 import type { z } from 'zod'
 import type { Indicator, Scheme } from '#contract/appraisal/assessments'
 

@@ -1,6 +1,7 @@
 /**
- * Formulas of indicators: CEL over the facts of one unit. The library reads the text; what is left of CEL here is arithmetic, comparisons, `? :`, `min`
- * and `max`, so each ends at once and can reach nothing else. All numbers are real: `1 / 2` is a half.
+ * Indicator formulas: a subset of CEL over one unit's facts. The CEL library only parses the text. This file evaluates arithmetic,
+ * comparisons, logical operators, `? :`, `min` and `max`, so a formula ends quickly and cannot access other data. All numbers are floating
+ * point: `1 / 2` is 0.5.
  */
 import { Environment, ParseError } from '@marcbachmann/cel-js'
 import { type Fact, facts, isFact } from '#contract/appraisal/facts'
@@ -8,7 +9,7 @@ import type { LocalizedText } from '#rules'
 
 export type Figures = Readonly<Partial<Record<Fact, number>>>
 
-/** What is wrong, and the characters it speaks of. */
+/** An error in a formula, with a localized message (`says`) and the character range. */
 export class Mistake extends Error {
   readonly says: LocalizedText
   readonly from: number
@@ -28,7 +29,7 @@ interface Tree {
   range: { start: number; end: number }
 }
 
-/** Yes is 1 and no is 0; what was divided by zero is NaN, and makes NaN of all that reads it. */
+/** True is 1 and false is 0. Division by zero gives NaN, which propagates. */
 type Run = (figures: Figures) => number
 type Gives = 'number' | 'yes/no'
 
@@ -109,7 +110,7 @@ function made(tree: Tree): [Gives, Run] {
   }
   if (op === '&&' || op === '||') {
     const [both, decides] = [[as('yes/no', a), as('yes/no', b)], op === '&&' ? 0 : 1]
-    // As in CEL: where one side decides, it does not matter that the other divides by zero.
+    // As in CEL: if one operand decides the result, a division by zero in the other is ignored.
     return ['yes/no', (figures) => (both.some((run) => run(figures) === decides) ? decides : Math.max(...both.map((run) => run(figures))))]
   }
   if (op === '?:') {
@@ -131,7 +132,11 @@ function as(wanted: Gives, tree: Tree): Run {
     : new Mistake(tree.range, '这里应当是“是否”，如 lectures == 0。', 'A yes or no is needed here, such as lectures == 0.')
 }
 
-/** @returns what it gives of some figures, yes as 1; null where it divides by zero @throws Mistake */
+/**
+ * Compiles a formula.
+ * @returns a function that evaluates it; true is 1, and division by zero gives null
+ * @throws `Mistake` if the formula is invalid
+ */
 export function compile(formula: string, gives: Gives): (figures: Figures) => number | null {
   const run = as(gives, read(formula))
   return (figures) => {

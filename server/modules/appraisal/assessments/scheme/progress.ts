@@ -1,4 +1,4 @@
-/** How far a scheme has come, and what is to be done next. */
+/** A scheme's progress towards publication, and its next step. */
 import type { z } from 'zod'
 import type { SchemeComment, SchemeWork, Simulation } from '#contract/appraisal/schemes'
 import { directlyBelow } from '#modules/directory/organisations'
@@ -10,12 +10,12 @@ import { type Assessment, present } from '../read.ts'
 
 export type Work = z.output<typeof SchemeWork>
 
-/** The period for comments; both null before the first. */
+/** Returns the last day of the consultation and the edition it was opened for. Both are null before the first consultation. */
 export const periodOf = (ctx: Context, { county, id }: Assessment) =>
   ctx.get(sql<{ commentsUntil: string | null; consulted: number | null }>`
     select comments_until, consulted from assessments.assessment where county = ${county} and id = ${id}`)
 
-/** The units that are assessed, in the order of areas. `hasSpoken`: in the last period for comments. */
+/** Lists the assessed units, ordered by area. `hasSpoken` is true if the unit responded in the latest consultation. */
 export const unitsOf = (ctx: Context, { county, id }: Assessment) =>
   ctx.query(sql<{ id: string; sessionId: string; name: string; path: string; isEnded: boolean; isDrawn: boolean; hasSpoken: boolean }>`
     select s.unit_id as id, s.id as session_id, s.unit_name as name, s.path, o.dissolved_on is not null as is_ended,
@@ -25,7 +25,10 @@ export const unitsOf = (ctx: Context, { county, id }: Assessment) =>
     join organisations.organisation o on o.id = s.unit_id
     where s.county = ${county} and s.assessment_id = ${id} order by s.area_code, s.unit_name`)
 
-/** The oldest first. @param which of the session `s` */
+/**
+ * Lists comments, oldest first.
+ * @param which SQL condition on the session `s`
+ */
 export const commentsOf = (ctx: Context, { county }: Assessment, which: RawBuilder<unknown>) =>
   ctx.query(sql<z.output<typeof SchemeComment>>`
     select c.id, s.unit_name, c.by_name, c.at, c.text, c.answer, c.answered_by

@@ -1,8 +1,9 @@
 /**
- * Given a county that assesses two townships: its scheme from the draft to the lock, and what the records of their branches make of it.
+ * A county assesses two townships. Tests its scheme from draft to lock, and the scores computed from the branches' records.
  *
- * Seen to fail: with periods that are not yet due counted, with ended branches left out, with a simulation of an older version accepted, with the figures
- * not kept, with a draft shown to its unit, with last year's duties read as of today, and with a division by zero that gives a number.
+ * The tests catch these mutations: counting periods that are not yet due, omitting dissolved branches, accepting a simulation of an older
+ * version, not storing the figures, showing a draft to a unit, reading last year's duties as of today, and returning a number for division
+ * by zero.
  */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -58,7 +59,7 @@ describe('a formula', () => {
     ['themeMet / »units["乙镇"].themeMet«', '不能读别的单位'],
     ['»constructor«', '没有“constructor”'],
     [`»${'('.repeat(100)}terms${')'.repeat(100)}«`, '太复杂'],
-  ] as const)('%s is refused at its characters', ([marked, says]) => {
+  ] as const)('%s is rejected with the position of the error', ([marked, says]) => {
     const [from, to] = [marked.indexOf('»'), marked.indexOf('«') - 1]
     expect(faultsOf(withOne('1.3', { formula: marked.replaceAll(/[»«]/g, '') }))).toEqual([
       {
@@ -71,8 +72,8 @@ describe('a formula', () => {
   })
 })
 
-describe('nothing is typed twice', () => {
-  test('no field of a unit takes a figure or a file, and one that did would be counted', () => {
+describe('units never re-enter recorded data', () => {
+  test('no unit operation accepts a number or file, and the burden meter would count one that did', () => {
     expect([faultsOf(standardScheme), meterOf(standardScheme).twice]).toEqual([[], 0])
     expect(fieldsOfUnit(operations)).toContain(false)
     const body = z.object({ id: z.uuid(), words: z.string(), held: z.array(z.object({ count: z.int() })), fileIds: z.array(z.uuid()) })
@@ -84,7 +85,7 @@ describe('nothing is typed twice', () => {
     ['不提供学习平台截图的不得分', 1, '不向单位另要材料'],
     ['按党员学习时长评分', 0, '不能作为考核依据'],
     ['看上传下达是否畅通，不用另交材料', 0, undefined],
-  ] as const)('an indicator that says %s', ([about, twice, says]) => {
+  ] as const)('an indicator described as %s is checked for material requests and banned criteria', ([about, twice, says]) => {
     const scheme = withOne('3.1', { about })
     expect(meterOf(scheme).twice).toBe(twice)
     expect(faultsOf(scheme).map((fault) => fault.says.zh)).toEqual(says === undefined ? [] : [expect.stringContaining(says)])
@@ -125,7 +126,8 @@ async function on(day: string): Promise<void> {
 const themeDayAt = async (name: string) =>
   holdThemeDay(await testApp.signIn('RECORDER', name), await testApp.signIn('BRANCH_SECRETARY', name), testApp.node(name))
 
-// Both branches come in July and hold its theme day; only 一支部 holds that of August. In September it is merged into 二支部, of the other township.
+// Both branches start in July and hold July's theme day. Only 一支部 holds August's. In September it merges into 二支部, in the other
+// township.
 beforeAll(async () => {
   testApp = await createTestApp(tree)
   await on(`${year}-07-01`)
@@ -156,7 +158,7 @@ beforeAll(async () => {
 afterAll(() => testApp.close())
 
 describe('a scheme', () => {
-  test('is drafted once a year, for those directly below, who see nothing of it', async () => {
+  test('is drafted once a year for the direct child organisations, which cannot see the draft', async () => {
     const at = { organisationId: idOf('县委'), assessmentId: randomUUID() }
     expect(await office.refusal(contract.draftAssessment, { params: at, body: { year, from: 'FORMER' } })).toMatchObject({
       code: 'NO_FORMER',
@@ -187,7 +189,7 @@ describe('a scheme', () => {
     }
   })
 
-  test('whose weights sum to 99.9 is saved, says what is missing, and goes no further', async () => {
+  test('with weights that sum to 99.9 is saved with a fault and cannot advance', async () => {
     const body = changed(await work(), { '1.1': { weight: 1390 } })
     await office.call(contract.putScheme, { params, body })
     const { edition, editions, faults } = await office.call(contract.putScheme, { params, body })
@@ -200,7 +202,7 @@ describe('a scheme', () => {
     await save({ '1.1': { weight: 1400 } })
   })
 
-  test('takes no formula of 10 MB, nor of 501 characters', async () => {
+  test('rejects a formula of 10 MB or 501 characters', async () => {
     const before = await work()
     const refusal = (length: number) =>
       office.refusal(contract.putScheme, { params, body: changed(before, { '1.1': { formula: '1'.repeat(length) } }) })
@@ -208,7 +210,7 @@ describe('a scheme', () => {
     expect(await refusal(501)).toMatchObject({ fields: [{ path: 'body.scheme.indicators.1.formula', message: '公式最多 500 个字符' }] })
   })
 
-  test('is published after comments that are each answered, and a simulation of that very version', async () => {
+  test('can be published only after all comments are answered and the current version is simulated', async () => {
     const why = async () => (await office.refusal(contract.publishScheme, { params, body: { edition: (await work()).edition } })).detail
     const body = { edition: 3 }
     await office.call(contract.simulateScheme, { params, body })
@@ -246,7 +248,7 @@ describe('a scheme', () => {
       })
   })
 
-  test('that is changed after it was published goes back for comments, and sooner on once all have spoken', async () => {
+  test('returns to consultation when changed after publication, and can be published early once all units respond', async () => {
     expect(await save({ '4.1': { weight: 300 } })).toMatchObject({
       assessment: { state: 'CONSULTING' },
       units: [{ hasSpoken: false }, { hasSpoken: false }],
@@ -260,7 +262,7 @@ describe('the records', () => {
   const standing = async (who: Person, name: string) =>
     who.call(contract.getUnitStanding, { params: await addressOfUnit(who, idOf(name), params) })
 
-  test('of a branch merged in September count once, where it stood; what is not yet due counts against nobody', async () => {
+  test('of a merged branch count once, for its former parent; duties not yet due are ignored', async () => {
     expect((await standing(first, '甲镇')).measured).toMatchObject({ themeMet: 2, themeOwed: 2, '1.3': 10_000, branches: 0 })
     const { measured, reckoning } = await standing(second, '乙镇')
     expect(measured).toMatchObject({ themeMet: 1, themeOwed: 3, '1.3': 3333, lifeOwed: 0, duesCollected: 1, duesMonths: 3 })
@@ -268,7 +270,7 @@ describe('the records', () => {
     expect(reckoning.lines.find(({ code }) => code === '1.3')?.sentence.zh).toBe('16×33.33%＝5.33')
   })
 
-  test('where indicators divide by zero they do not apply, and say so', async () => {
+  test('make an indicator not applicable when its formula divides by zero', async () => {
     const { measured, reckoning } = await standing(second, '乙镇')
     expect(measured).toMatchObject({ '1.2': null, '1.4': null })
     expect(reckoning.lines.filter(({ code }) => ['1.2', '1.4'].includes(code)).map(({ sentence }) => sentence.zh)).toEqual([
@@ -277,7 +279,7 @@ describe('the records', () => {
     ])
   })
 
-  test('open into their rows, page by page, what lacks first', async () => {
+  test('are listed page by page, shortcomings first', async () => {
     const at = await addressOfUnit(second, idOf('乙镇'), params)
     const one = await second.call(contract.listUnitRows, { params: at, query: { fact: 'themeOwed', limit: 2 } })
     const two = await second.call(contract.listUnitRows, { params: at, query: { fact: 'themeOwed', limit: 2, cursor: one.next ?? '' } })
@@ -292,7 +294,7 @@ describe('the records', () => {
     })
   })
 
-  test('are the same behind the walls of office, expert and unit as without any, and name nobody', async () => {
+  test('are the same for office, expert and unit as without row-level security, and contain no member names', async () => {
     const [unit, above] = [testApp.node('乙镇'), testApp.node('县委')]
     const read = (ctx: Parameters<typeof recordsOf>[0]) => Promise.all(facts.map(recordsOf(ctx, unit.path, year)))
     const whole = await testApp.inside(read)
@@ -308,7 +310,7 @@ describe('the records', () => {
     expect(names.filter(({ name }) => JSON.stringify(whole).includes(name))).toEqual([])
   })
 
-  test('are kept with their figures once it has begun, and the scheme is locked', async () => {
+  test('are frozen once the assessment has begun, and the scheme is locked', async () => {
     const at = await addressOfUnit(second, idOf('乙镇'), params)
     await testApp.inside(async (ctx) => {
       const { assessment, session } = await getSession(ctx, testApp.node('县委'), at.sessionId)
@@ -323,7 +325,7 @@ describe('the records', () => {
     await expect(save({ '4.1': { weight: 100 } })).rejects.toThrow('SCHEME_LOCKED')
   })
 
-  test('of last year show what a new scheme would do beside the old, in the order of areas, when its duties are long put away', async () => {
+  test('of last year are used to compare the new scheme with the old, by area, even after the stored duties have expired', async () => {
     await on(`${year + 1}-12-10`)
     expect(await tasksOf(office)).toContain('去起草')
     params = await draftScheme(office, idOf('县委'), year + 1, 'FORMER')

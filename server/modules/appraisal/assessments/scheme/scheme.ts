@@ -1,6 +1,7 @@
 /**
- * A scheme from its draft to its publication. Each change is a new version. Only a draft may have faults, since from then on the units see it. What was
- * published and is changed goes back to them for comments; once the first session has begun, nothing changes.
+ * The lifecycle of a scheme, from draft to publication. Each change creates a new version (edition). Only a draft may have faults, because
+ * units can see the scheme in later states. Changing a published scheme reopens the consultation. The scheme is locked once the first
+ * session begins.
  */
 import { randomUUID } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
@@ -24,12 +25,12 @@ interface Unit {
   path: string
 }
 
-/** So many as `putScheme` takes. */
+/** The same limit as in `putScheme`. */
 const mostUnits = 200
 
 const reread = async (ctx: Context, office: Node, id: string) => workOn(ctx, await getAssessment(ctx, office, id))
 
-/** The last one before this year that was published. */
+/** Finds the latest published assessment before the given year. */
 const formerOf = (ctx: Context, office: Node, year: number) =>
   ctx.find(sql<Assessment>`
     select * from assessments.assessment where county = ${office.county} and organisation_id = ${office.id} and year < ${year}
@@ -48,7 +49,10 @@ function keep(ctx: Context, { county, id, path, title, scheme }: Assessment, num
   return ctx.query(insert('assessments.edition', { county, assessmentId: id, number, path, title, scheme, changes, ...by }))
 }
 
-/** Its units are those directly below. @throws DomainError INVALID, ID_TAKEN, YEAR_TAKEN, NO_FORMER */
+/**
+ * Creates a draft assessment whose units are the office's direct child organisations.
+ * @throws DomainError INVALID, ID_TAKEN, YEAR_TAKEN, NO_FORMER
+ */
 export async function draft(
   ctx: Context,
   office: Node,
@@ -99,7 +103,7 @@ function mustNotHaveBegun({ state }: Assessment): void {
     )
 }
 
-/** @throws DomainError SCHEME_FAULTY, with each fault at its field */
+/** @throws DomainError SCHEME_FAULTY, with one field error per fault */
 function mustBeSound({ assessment: { scheme }, faults }: Work): void {
   const said = faults.map((fault) => ({ ...fault, says: faultInWords(scheme, fault) }))
   if (said[0] === undefined) return
@@ -110,7 +114,10 @@ function mustBeSound({ assessment: { scheme }, faults }: Work): void {
   throw new DomainError('SCHEME_FAULTY', { sentence: said[0].says, fields })
 }
 
-/** Organisations that become units beside those that stay. @throws DomainError INVALID */
+/**
+ * Loads the organisations to add as units. Each must be active and below the office, and no unit may contain another.
+ * @throws DomainError INVALID
+ */
 async function newUnits(ctx: Context, office: Node, ids: readonly string[], staying: readonly Omit<Unit, 'areaCode'>[]): Promise<Unit[]> {
   const units = await ctx.query(sql<Unit>`
     select id, short_name as name, area_code, path from organisations.organisation
@@ -135,7 +142,10 @@ async function newUnits(ctx: Context, office: Node, ids: readonly string[], stay
   return units
 }
 
-/** @throws DomainError NOT_FOUND, INVALID, STALE_VERSION, SCHEME_LOCKED, SCHEME_FAULTY, WRONG_STATE */
+/**
+ * Saves the title, scheme and units as a new edition, if any of them changed.
+ * @throws DomainError NOT_FOUND, INVALID, STALE_VERSION, SCHEME_LOCKED, SCHEME_FAULTY, WRONG_STATE
+ */
 export async function saveScheme(ctx: Context, office: Node, id: string, input: BodyOf<typeof contract.putScheme>): Promise<Work> {
   const { title, scheme, unitIds } = input
   const before = await getAssessment(ctx, office, id, { lock: true })
@@ -176,7 +186,10 @@ export async function saveScheme(ctx: Context, office: Node, id: string, input: 
   return reread(ctx, office, id)
 }
 
-/** The version that the caller has seen, without faults. @throws DomainError NOT_FOUND, SCHEME_LOCKED, STALE_VERSION, SCHEME_FAULTY */
+/**
+ * Locks the assessment and checks that `edition` is current and has no faults.
+ * @throws DomainError NOT_FOUND, SCHEME_LOCKED, STALE_VERSION, SCHEME_FAULTY
+ */
 async function holdSound(ctx: Context, office: Node, id: string, edition: number) {
   const assessment = await getAssessment(ctx, office, id, { lock: true })
   const work = await workOn(ctx, assessment)
@@ -186,7 +199,7 @@ async function holdSound(ctx: Context, office: Node, id: string, edition: number
   return { assessment, work, isThis: sql`county = ${office.county} and assessment_id = ${id} and number = ${edition}` }
 }
 
-/** The records of the year before, by this version and by the scheme before it. No panel is imagined: the totals are those of the records alone. */
+/** Scores the previous year's records with this edition and with the previous scheme. The totals include no panel marks. */
 export async function simulate(ctx: Context, office: Node, id: string, edition: number): Promise<Work> {
   const { assessment, isThis } = await holdSound(ctx, office, id, edition)
   const [year, when, former] = [assessment.year - 1, whenOf(assessment), await formerOf(ctx, office, assessment.year)]
@@ -203,7 +216,7 @@ export async function simulate(ctx: Context, office: Node, id: string, edition: 
   return reread(ctx, office, id)
 }
 
-/** Asked twice is asked once. */
+/** Opens the consultation on a draft. Idempotent. */
 export async function consult(ctx: Context, office: Node, id: string, edition: number): Promise<Work> {
   const { assessment, work } = await holdSound(ctx, office, id, edition)
   if (assessment.state !== 'DRAFT') return work
@@ -212,7 +225,10 @@ export async function consult(ctx: Context, office: Node, id: string, edition: n
   return reread(ctx, office, id)
 }
 
-/** @throws DomainError WRONG_STATE with what has to be done first */
+/**
+ * Publishes the scheme and notifies the units.
+ * @throws DomainError WRONG_STATE, naming the step that must come first
+ */
 export async function publish(ctx: Context, office: Node, id: string, edition: number): Promise<Work> {
   const { assessment, work, isThis } = await holdSound(ctx, office, id, edition)
   const { next } = work

@@ -1,4 +1,4 @@
-/** What keeps a scheme from being published, and what differs between two of its versions; each in a sentence. */
+/** Finds the faults that block a scheme's publication, and describes the differences between two versions. */
 import { isDeepStrictEqual } from 'node:util'
 import type { z } from 'zod'
 import type { Indicator as Declared, Scheme as Whole } from '#contract/appraisal/assessments'
@@ -17,7 +17,7 @@ type Found = Omit<Fault, 'place'>
 const at = (field: string, zh: string, en: string): Found => ({ field, says: { zh, en } })
 const found = (...all: (Found | false)[]) => all.filter((each) => each !== false)
 
-/** What may be no ground of an assessment. Source: 国办函〔2026〕12号. */
+/** Criteria that an assessment must not use. Source: 国办函〔2026〕12号. */
 const noGround = /学习时长|在线时长|点赞|转发量|积分|打卡|登录率|安装率|排名|study time|online time|\blikes\b|\branking/gi
 
 function ofWords(indicator: Indicator): Found[] {
@@ -89,7 +89,7 @@ export function faultsOf({ indicators, bands }: Scheme): Fault[] {
   ]
 }
 
-/** With the indicator it speaks of. */
+/** Formats a fault, prefixed with its indicator. */
 export function faultInWords({ indicators }: Scheme, { place, says, span }: Fault): LocalizedText {
   const of = indicators[place ?? -1]
   if (of === undefined) return says
@@ -103,7 +103,7 @@ export interface Version {
   units: readonly { id: string; name: string }[]
 }
 
-/** Nothing only where nothing differs. */
+/** Describes the changes between two versions. The list is empty only if the versions are equal. */
 export function changesOf(was: Version, is: Version): LocalizedText[] {
   const said: LocalizedText[] = []
   const say = (when: boolean, zh: string, en: string) => void (when && said.push({ zh, en }))

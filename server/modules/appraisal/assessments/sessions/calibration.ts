@@ -1,4 +1,7 @@
-/** Calibration 合议: once all have given their marks they are open to the panel, explained or changed with a reason, and settled by the chair. */
+/**
+ * Calibration (合议). Once all experts have submitted, the marks are revealed to the panel. Experts explain or change them with a reason,
+ * and the chair settles them.
+ */
 import type { z } from 'zod'
 import type { BodyOf } from '#contract/operation'
 import type { calibrateMark, Calibration, goOnWithout, standings } from '#contract/appraisal/sessions'
@@ -13,7 +16,10 @@ const mostTurns = 200
 
 export type Panellist = Seat & { standing: (typeof standings)[number]; owes: boolean }
 
-/** Who has given, and from whom something is awaited. Until the marks are open it tells nothing of them. */
+/**
+ * Lists the experts with their status (`standing`) and whether marks or a reason are still due (`owes`). Reveals nothing about the marks
+ * before calibration.
+ */
 export async function panelOf(ctx: Context, { session, assessment }: Sitting): Promise<Panellist[]> {
   const scores = await scoresThatCount(ctx, session)
   const far = session.state === 'CALIBRATING' ? standingOut(scores, whenOf(assessment)) : []
@@ -27,11 +33,14 @@ export async function panelOf(ctx: Context, { session, assessment }: Sitting): P
   })
 }
 
-/** The chair settles; where the chair stood aside or is no longer awaited, any of the others. */
+/** Returns true if the expert may settle the marks: the chair, or any other expert if the chair is recused or no longer awaited. */
 export const settles = (seat: Seat, panel: readonly Seat[]): boolean =>
   !seat.missed && (seat.chairs || !panel.some(({ chairs, recusedAt, missed }) => chairs && recusedAt === null && !missed))
 
-/** The only way by which a mark reaches anybody but its giver; null until all have given theirs. */
+/**
+ * Loads all experts' marks, or null until all have submitted. This is the only function that shows an expert's marks to other users during
+ * scoring.
+ */
 export async function calibrationOf(ctx: Context, sitting: Sitting): Promise<z.output<typeof Calibration> | null> {
   const { session, assessment } = sitting
   if (!isOpen(session)) return null
@@ -75,7 +84,7 @@ function mustBeCalibrating({ session: { state } }: Sitting): void {
     )
 }
 
-/** Adds a turn in which one mark is another, or has its reason. */
+/** Adds a revision (`turn`) of the expert's score that changes one mark or its reason. */
 export async function calibrate(ctx: Context, seated: Seated, id: string, { code, mark, reason }: BodyOf<typeof calibrateMark>) {
   const turns = await listOwnTurns(ctx, seated)
   const said = (turn: Given | undefined) => turn && { mark: turn.marks[code], reason: turn.reasons[code] }
@@ -94,7 +103,7 @@ export async function calibrate(ctx: Context, seated: Seated, id: string, { code
     throw domainError('TOO_MANY_CHANGES', '调整次数太多，请组长确定评分。', 'Too many changes; ask the chair to settle.')
   const next = { marks: { ...last.marks, [code]: mark }, reasons: { ...last.reasons, [code]: reason } }
   await ctx.query(insert('assessments.score', { ...seatColumns(seated), id, turn: turns.length + 1, ...next, givenAt: ctx.now }))
-  // A new version: the chair settles only what they have seen.
+  // Increment the version, so that the chair cannot settle marks they have not seen.
   await change(ctx, seated.session, { state: 'CALIBRATING' })
   happened(ctx, 'assessments.marks.calibrated', seated)
 }
@@ -121,8 +130,8 @@ export async function settle(ctx: Context, seated: Seated, version: number): Pro
 }
 
 /**
- * The office waits no longer for an expert: for their marks, their reason, or the chair's last word. Marks that were given still count, so that nobody
- * chooses among them.
+ * Lets the office stop waiting for an expert's marks, reason or settlement. Marks already submitted still count, so the office cannot use
+ * this to select marks.
  */
 export async function goOn(ctx: Context, sitting: Sitting, { accountId, reason }: BodyOf<typeof goOnWithout>): Promise<void> {
   const { session, assessment } = sitting

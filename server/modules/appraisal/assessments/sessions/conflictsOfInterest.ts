@@ -1,4 +1,7 @@
-/** People of the office who are a party to a session: they belong to its unit, or sit or sat in its panel. They leave that panel to others. */
+/**
+ * Office staff have a conflict of interest in a session if they belong to its unit, or are or were on its panel. They must not manage that
+ * panel.
+ */
 import { holds, roleNames } from '#contract/roles'
 import { domainError, type Context, isOneOf, type RawBuilder, sql } from '#platform'
 import { belongsTo } from '../findings.ts'
@@ -6,10 +9,13 @@ import type { Assessment, Session } from '../read.ts'
 
 const running = roleNames.filter((role) => holds(role, 'run:assessment', true))
 
-/** `a/b/` and `a/`. */
+/** Returns a path and its ancestors: `a/b/` gives `a/` and `a/b/`. */
 const pathsAbove = (path: string): string[] => [...path.matchAll(/\//g)].map(({ index }) => path.slice(0, index + 1))
 
-/** Accounts of those who run assessments, at the office or above it. @param which SQL about the account `a` */
+/**
+ * Lists the accounts that run assessments at the office or above it.
+ * @param which SQL condition on the account `a`
+ */
 export async function atOfficeOrAbove(ctx: Context, { path }: Assessment, which: RawBuilder<boolean>): Promise<string[]> {
   const rows = await ctx.query(sql<{ id: string }>`
     select distinct a.id from organisations.organisation o join platform.post p on p.node_id = o.id join platform.account a on a.id = p.account_id
@@ -17,7 +23,7 @@ export async function atOfficeOrAbove(ctx: Context, { path }: Assessment, which:
   return rows.map(({ id }) => id)
 }
 
-/** SQL: is the account `a` that of a party? */
+/** SQL condition: account `a` has a conflict of interest in the session. */
 export function partyTo(session: Session): RawBuilder<boolean> {
   const seated = sql`array(select account_id from assessments.seat where county = ${session.county} and session_id = ${session.id})`
   return sql<boolean>`(${isOneOf({ accounts: seated })} or ${belongsTo(session)})`
@@ -26,7 +32,10 @@ export function partyTo(session: Session): RawBuilder<boolean> {
 export const isParty = async (ctx: Context, session: Session): Promise<boolean> =>
   (await ctx.find(sql`select from platform.account a where a.id = ${ctx.account.id} and ${partyTo(session)}`)) !== undefined
 
-/** Before the caller takes an expert out of a panel; anybody may take themselves out. @throws DomainError SAME_PERSON */
+/**
+ * Checks that the caller may remove an expert from a panel. Experts may always remove themselves.
+ * @throws DomainError SAME_PERSON
+ */
 export async function refuseParty(ctx: Context, session: Session, expertId: string): Promise<void> {
   if (expertId === ctx.account.id || !(await isParty(ctx, session))) return
   throw domainError(

@@ -1,4 +1,7 @@
-/** Evidence in a session: the rows of a figure, the record behind a row, and a sample. It is opened and never handed out, and the unit sees who opened what. */
+/**
+ * Evidence in a session: the rows behind a figure, the record behind a row, and a random sample. Experts can view it but not download it,
+ * and the unit sees every access.
+ */
 import { randomBytes } from 'node:crypto'
 import type { z } from 'zod'
 import { type Fact, type FactQuery, factsIn, factWords } from '#contract/appraisal/facts'
@@ -9,11 +12,15 @@ import { recordsOf } from '../facts.ts'
 import { change, happened, mustLead, type Seated, type Sitting } from './lifecycle.ts'
 import { listFactRows } from '../measure.ts'
 
-/** As many as can be looked at in a few minutes. */
+/** Small enough to review in a few minutes. */
 const sampleSize = 3
 const sameOpeningMilliseconds = 600_000
 
-/** A page asks again by itself: that is no new opening for the unit, though the audit has it. @param key of what is opened */
+/**
+ * Logs an access for the unit to see. Pages refetch automatically, so repeats in the same ten-minute window are listed once. The audit log
+ * gets every access.
+ * @param key identifies the evidence
+ */
 async function recordOpening(ctx: Context, { session, seat }: Seated, key: string, what: LocalizedText): Promise<void> {
   const { county, id: sessionId, path } = session
   const { accountId, name } = seat
@@ -24,7 +31,7 @@ async function recordOpening(ctx: Context, { session, seat }: Seated, key: strin
   ctx.audit({ operation: 'assessments.evidence.opened', county, subjectId: sessionId, rows: 1 })
 }
 
-/** The newest first. */
+/** Lists the accesses to evidence, newest first. */
 export const listOpenings = (ctx: Context, { session: { county, id } }: Sitting) =>
   ctx.query(sql<{ id: string; name: string; what: LocalizedText; at: string }>`
     select id, name, what, at from assessments.opening where county = ${county} and session_id = ${id} order by at desc, id`)
@@ -45,7 +52,7 @@ export async function openRows(ctx: Context, seated: Seated, query: z.output<typ
   return rows
 }
 
-/** Of the sample, or behind a row of a fact that the scheme reads: nothing else of the unit is evidence. */
+/** A gathering is evidence only if it is in the sample, or in a row of a fact that the scheme uses. */
 async function isEvidence(ctx: Context, { session, assessment }: Sitting, gatheringId: string, fact: Fact | undefined): Promise<boolean> {
   if (fact === undefined) return session.sample?.rows.some(({ gatheringIds }) => gatheringIds.includes(gatheringId)) === true
   if (!isRead({ session, assessment }, fact)) return false
@@ -54,7 +61,10 @@ async function isEvidence(ctx: Context, { session, assessment }: Sitting, gather
 
 type Shown = z.output<typeof EvidenceRecord>
 
-/** What was discussed and decided; never who came, or who said what. @throws DomainError NOT_EVIDENCE, NOT_FOUND */
+/**
+ * Loads a gathering's agenda, minutes and resolutions, without attendee names or individual speeches.
+ * @throws DomainError NOT_EVIDENCE, NOT_FOUND
+ */
 async function getRecord(ctx: Context, sitting: Sitting, { gatheringId, fact }: z.output<typeof EvidenceQuery>): Promise<Shown> {
   if (!(await isEvidence(ctx, sitting, gatheringId, fact))) throw notEvidence()
   const { fileIds, ...record } = await ctx.get(sql<Omit<Shown, 'pictureIds' | 'otherFiles'> & { fileIds: string[] }>`
@@ -75,7 +85,10 @@ export async function openRecord(ctx: Context, seated: Seated, query: z.output<t
   return record
 }
 
-/** Only pictures: a browser offers any other file for download. @throws DomainError NOT_EVIDENCE */
+/**
+ * Checks and logs access to a picture. Other files are excluded, because a browser would download them.
+ * @throws DomainError NOT_EVIDENCE
+ */
 export async function openPicture(ctx: Context, seated: Seated, query: z.output<typeof EvidenceQuery>, fileId: string): Promise<void> {
   const { pictureIds, organisationName, heldOn } = await getRecord(ctx, seated, query)
   if (!pictureIds.includes(fileId)) throw notEvidence()
@@ -83,7 +96,7 @@ export async function openPicture(ctx: Context, seated: Seated, query: z.output<
 }
 
 /**
- * Draws among the year's confirmed gatherings, in the order of their ids, by a seed that nobody knew before. Asked again, it stays what it was.
+ * Draws a sample from the year's confirmed gatherings, sorted by ID, with a new random seed. Later calls keep the first sample.
  * @throws DomainError NOT_LEADING, WRONG_STATE, NOTHING_TO_DRAW
  */
 export async function drawSample(ctx: Context, seated: Seated): Promise<void> {

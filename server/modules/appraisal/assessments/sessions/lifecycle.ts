@@ -1,9 +1,13 @@
 /**
- * The life of a session.
+ * The lifecycle of a session.
  *
- * WAITING until an expert begins it: the records are frozen and the room opens. HOLDING and INTERRUPTED take turns, and only the first counts against its
- * stated length. Ended, it is SCORING until everybody who is awaited has given their marks; then they are open to the panel, and it is CALIBRATING until the
- * chair has SETTLED them. A change of the panel takes it back as far as needed.
+ * - WAITING: until an expert begins it, which freezes the measurements and opens the video room.
+ * - HOLDING, INTERRUPTED: these alternate. Only HOLDING counts towards the session's length.
+ * - SCORING: ended, but some experts have not submitted their marks.
+ * - CALIBRATING: the marks are revealed to the panel.
+ * - SETTLED: the chair has confirmed the marks.
+ *
+ * A change to the panel moves the session back to SCORING or CALIBRATING as needed.
  */
 import { randomUUID } from 'node:crypto'
 import type { BodyOf } from '#contract/operation'
@@ -33,7 +37,10 @@ export interface Sitting {
 }
 export type Seated = Sitting & { seat: Seat }
 
-/** A session for one of its experts, until the assessment is closed. @throws DomainError NOT_FOUND, ASSESSMENT_CLOSED */
+/**
+ * Loads a session for one of its experts, unless the assessment is closed.
+ * @throws DomainError NOT_FOUND, ASSESSMENT_CLOSED
+ */
 export async function getOpenSeat(ctx: Context, office: Node, id: string, holding: { lock?: boolean } = {}): Promise<Seated> {
   const seated = await getSeated(ctx, office, id, holding)
   if (seated.assessment.state === 'CLOSED')
@@ -45,7 +52,10 @@ export async function getOpenSeat(ctx: Context, office: Node, id: string, holdin
   return seated
 }
 
-/** The same, held, for an expert who still has a say. @throws DomainError NOT_FOUND, ASSESSMENT_CLOSED, WENT_ON_WITHOUT */
+/**
+ * Like `getOpenSeat`, but locks the session and rejects an expert whom the office has stopped waiting for.
+ * @throws DomainError NOT_FOUND, ASSESSMENT_CLOSED, WENT_ON_WITHOUT
+ */
 export async function getActing(ctx: Context, office: Node, id: string): Promise<Seated> {
   const seated = await getOpenSeat(ctx, office, id, { lock: true })
   if (seated.seat.missed)
@@ -61,14 +71,14 @@ export const isLive = ({ state }: Pick<Session, 'state'>): boolean => state === 
 export const isOpen = ({ state }: Pick<Session, 'state'>): boolean => state === 'CALIBRATING' || state === 'SETTLED'
 export const leads = ({ session, seat }: Seated): boolean => !seat.missed && (seat.chairs || session.leaderId === seat.accountId)
 
-/** How long it has really been held. */
+/** Returns the seconds that the session has run, excluding interruptions. */
 export const heldSecondsOf = ({ heldSeconds, runningSince }: Session, now: Date): number =>
   heldSeconds + (runningSince === null ? 0 : Math.max(0, Math.round((now.getTime() - Date.parse(runningSince)) / 1000)))
 
 export const change = (ctx: Context, { county, id }: Session, to: Partial<Session>) =>
   ctx.query(update('assessments.session', { county, id }, to))
 
-/** Event and audit, at the organisation that assesses: nothing of it shows on the unit's screens. */
+/** Records an event and an audit row at the assessing organisation, so that they do not appear on the unit's screens. */
 export const happened = (ctx: Context, type: string, { session, assessment }: Sitting): void =>
   ctx.happened(type, officeOf(assessment), session.id, {
     data: { assessmentId: assessment.id, unitId: session.unitId },
@@ -81,7 +91,7 @@ interface Step {
   reason?: string | undefined
 }
 
-/** The session must be held by the transaction. */
+/** Appends a step to the session's history. The caller must have locked the session. */
 export async function recordStep(ctx: Context, { session, assessment }: Sitting, { id = randomUUID(), ...step }: Step): Promise<void> {
   const { county, id: sessionId } = session
   const { turn } = await ctx.get(
@@ -108,7 +118,7 @@ export function mustLead(seated: Seated): void {
     )
 }
 
-/** The chair begins on its day; the others once its time has come and the chair has not. */
+/** The chair may begin at any time from the scheduled day. Other experts may begin only from the start time. */
 function mustBeTime({ session: { startsAt }, assessment, seat }: Seated, now: Date): void {
   if (assessment.state !== 'PUBLISHED' && assessment.state !== 'BEGUN')
     throw domainError(
@@ -129,13 +139,13 @@ function mustBeTime({ session: { startsAt }, assessment, seat }: Seated, now: Da
     )
 }
 
-/** Its id is that of the session. One that a host has ended opens again when the session is resumed. */
+/** Opens the video room, which has the session's ID. A room that a host has ended reopens when the session resumes. */
 export const openVideo = (ctx: Context, { session: { id, unitName }, assessment: { organisationId, county, title } }: Sitting) =>
   openRoom(ctx, { id, at: { id: organisationId, county }, kind: 'session', subjectId: id, title: `${title} · ${unitName}` })
 
 async function begin(ctx: Context, seated: Seated): Promise<void> {
   const { session, seat } = seated
-  // Its scheme may be changed until this very moment.
+  // Reload with a lock: the scheme can change until the first session begins.
   const assessment = await getAssessment(ctx, { county: session.county, id: seated.assessment.organisationId }, session.assessmentId, {
     lock: true,
   })
@@ -158,7 +168,10 @@ async function begin(ctx: Context, seated: Seated): Promise<void> {
   happened(ctx, 'assessments.session.begun', seated)
 }
 
-/** Any expert interrupts and resumes, since it may be the chair's line that dropped. What is so already is not done again. */
+/**
+ * Applies a session step, unless the session is already in the target state. Any expert may interrupt and resume, because the chair's
+ * connection may be the one that failed.
+ */
 export async function takeStep(
   ctx: Context,
   services: Services,
@@ -210,7 +223,10 @@ export function getIndicator({ assessment }: Sitting, code: string, path = 'body
   return found
 }
 
-/** The first item ends the reading: it rings for the unit, unless somebody of it has come. Who entered by the ring reads the item in the room. */
+/**
+ * Sets the current agenda item. The first item ends the reading and calls the unit, unless a representative has already joined. The item is
+ * also posted in the room, for participants who joined through the call.
+ */
 export async function turnTo(ctx: Context, services: Services, seated: Seated, { code }: BodyOf<typeof putSessionItem>): Promise<void> {
   mustLead(seated)
   const { id, item, unitId, unitName } = seated.session
@@ -225,7 +241,7 @@ export async function turnTo(ctx: Context, services: Services, seated: Seated, {
   if (!hasCome) await ring(ctx, services, id, theirs, unitName)
 }
 
-/** Has everybody given who is awaited, and are they enough? */
+/** Returns true if all awaited experts have submitted and there are enough scores. */
 async function allGave(ctx: Context, { session, assessment }: Sitting): Promise<boolean> {
   const given = new Set((await scoresThatCount(ctx, session)).map(({ accountId }) => accountId))
   const awaited = (await seatsOf(ctx, session)).filter((seat) => seat.recusedAt === null && !seat.missed && !given.has(seat.accountId))
@@ -240,8 +256,9 @@ export async function openWhenAllGave(ctx: Context, sitting: Sitting): Promise<v
 }
 
 /**
- * Call it after an expert has stood aside or a seat was added, in the same transaction. Marks that were open or settled are calibrated again; while somebody
- * is awaited or too few are left, they are closed again, so that a replacement sees none. Emits `assessments.session.reopened` when it was SETTLED.
+ * Updates the session after a recusal or a new seat; call it in the same transaction. Revealed or settled marks return to calibration. If
+ * an expert has yet to submit or too few scores remain, the marks are hidden again, so that a replacement cannot see them. Emits
+ * `assessments.session.reopened` if the session was SETTLED.
  * @throws DomainError ASSESSMENT_CLOSED
  */
 export async function panelChanged(ctx: Context, { county, id }: Pick<Session, 'county' | 'id'>): Promise<void> {

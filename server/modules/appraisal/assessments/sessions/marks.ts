@@ -1,4 +1,4 @@
-/** What an expert writes in a session: the pad, notes, and the marks, which are given once and alone. */
+/** An expert's input in a session: draft marks (the pad), notes, and the final marks, which each expert submits once and independently. */
 import { randomUUID } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
 import type { BodyOf } from '#contract/operation'
@@ -22,7 +22,7 @@ export function mustBeMarked(sitting: Sitting, code: string, path: string): void
 export const ofSeat = ({ session, seat }: Seated) =>
   sql`county = ${session.county} and session_id = ${session.id} and account_id = ${seat.accountId}`
 
-/** The columns that say whose a row is, and who may read it. */
+/** The columns that identify a row's owner and its row-level security path. */
 export const seatColumns = ({ session, assessment, seat }: Seated) => ({
   county: session.county,
   sessionId: session.id,
@@ -30,7 +30,7 @@ export const seatColumns = ({ session, assessment, seat }: Seated) => ({
   path: assessment.path,
 })
 
-/** All that this expert gave, the first turn first. */
+/** Lists the revisions of this expert's score, oldest first. */
 export const listOwnTurns = (ctx: Context, seated: Seated) =>
   ctx.query(sql<Given & { id: string }>`select id, marks, reasons from assessments.score where ${ofSeat(seated)} order by turn`)
 
@@ -65,7 +65,7 @@ export async function keepPad(ctx: Context, seated: Seated, changes: BodyOf<type
   return pad
 }
 
-/** The same marks once more, from whichever device, count once; others are refused. */
+/** Submits the expert's marks. Resending the same marks from any device has no effect; different marks are rejected. */
 export async function give(ctx: Context, seated: Seated, body: BodyOf<typeof giveMarks>): Promise<void> {
   mustFit(seated, body)
   const { marks } = body
@@ -104,7 +104,10 @@ export async function takeNote(ctx: Context, seated: Seated, id: string, { code,
   await ctx.query(insert('assessments.note', { ...whose, id, code, text, at: begun }))
 }
 
-/** The expert's own, oldest first. @param areOpen and those of the others who have not stood aside */
+/**
+ * Lists the expert's own notes, oldest first.
+ * @param areOpen also include the notes of other experts who are not recused
+ */
 export const listNotes = (ctx: Context, { session, seat }: Seated, areOpen: boolean) =>
   ctx.query(sql<{ id: string; name: string; isOwn: boolean; code: string | null; text: string; at: string }>`
     select n.id, e.name, n.account_id = ${seat.accountId} as is_own, n.code, n.text, n.at

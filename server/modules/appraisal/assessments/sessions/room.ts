@@ -1,4 +1,4 @@
-/** Who may enter the video room of a session, and look at what it has left: its experts, the unit's office holders, and the office. */
+/** Access to a session's video room and its recordings: the panel's experts, the unit's representatives and the office. */
 import { holds } from '#contract/roles'
 import { type Context, type Post, sql } from '#platform'
 import type { Room, RoomKind } from '#modules/core/rooms'
@@ -18,7 +18,7 @@ async function partInPost(ctx: Context, { county, subjectId, organisationId }: R
   return leads({ session, assessment, seat }) ? 'HOST' : 'MEMBER'
 }
 
-/** In whichever of their posts. */
+/** Returns the caller's highest room role across all their posts. */
 async function partOf(ctx: Context, room: Room) {
   const parts: ('HOST' | 'MEMBER' | undefined)[] = []
   for (const post of ctx.account.posts) parts.push(await ctx.as({ ...ctx.caller, post }, (own) => partInPost(own, room, post)))

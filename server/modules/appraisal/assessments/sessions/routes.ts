@@ -43,7 +43,7 @@ async function forExpert(ctx: Context, seated: Seated) {
   const { session, seat } = seated
   const { seats, shown } = await progress(ctx, seated)
   const given = (await listOwnTurns(ctx, seated)).at(-1)
-  // Who gave none sees none, also when the others went on without them.
+  // An expert who submitted no marks sees none, even if the panel continued without them.
   const calibration = given === undefined ? null : shown.calibration
   const { marks, reasons } = given ?? (await readPad(ctx, seated))
   return {
@@ -58,14 +58,17 @@ async function forExpert(ctx: Context, seated: Seated) {
   }
 }
 
-/** A party to it reads no mark here. */
+/** Builds the office's view. Marks are hidden from a caller with a conflict of interest. */
 async function forOffice(ctx: Context, sitting: Sitting) {
   const { shown } = await progress(ctx, sitting)
   const calibration = shown.calibration === null || (await isParty(ctx, sitting.session)) ? null : shown.calibration
   return { ...held(ctx, sitting), ...shown, calibration }
 }
 
-/** A session for an expert who is about to judge: the records may show a conflict that they did not at the draw. @throws DomainError SAME_PERSON */
+/**
+ * Locks a session for an expert who is about to score. Checks for conflicts again, because the records may have changed since the draw.
+ * @throws DomainError SAME_PERSON
+ */
 async function getJudging(ctx: Context, office: Node, id: string): Promise<Seated> {
   const seated = await getActing(ctx, office, id)
   const { unitId, unitName } = seated.session

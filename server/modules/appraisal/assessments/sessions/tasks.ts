@@ -1,4 +1,4 @@
-/** What sessions put on 今天: of an expert, of the unit, and of the office. */
+/** Session tasks on the Today (今天) page of experts, units and the office. */
 import { holds } from '#contract/roles'
 import { type Context, fewNames, type Node, type LocalizedText, sql, type Task } from '#platform'
 import { clockOf, dayOf, leastScores } from '#rules'
@@ -16,7 +16,7 @@ function untilStart({ startsAt }: Session, laterMinutes = 0) {
   return { due: dayOf(new Date(moment)), time: clockOf(moment) }
 }
 
-/** The caller's sessions in assessments that are not closed, in the order of time. */
+/** Lists the caller's sessions in open assessments, by start time. `gave` is true once the caller has submitted marks. */
 export async function listSeated(ctx: Context, office: Node): Promise<(Seated & { gave: boolean })[]> {
   const open = (await listHeld(ctx, office)).filter(({ state }) => state !== 'CLOSED')
   const rows = await ctx.query(sql<Session & Seat & { gave: boolean }>`
@@ -42,7 +42,7 @@ async function ofExpert(ctx: Context, seated: Seated & { gave: boolean }): Promi
         ? say('考核会已经开始。', 'The session has begun.')
         : say('议程、记录和评分表都在里面。', 'Agenda, records and your pad are inside.'),
       act: say('进入考核会', 'Enter'),
-      // Once it has begun nobody is late by its start.
+      // Once the session has begun, the task is due at its end, so it does not show as late.
       ...untilStart(session, isLive(session) ? (session.minutes ?? 0) : 0),
     }
   if (!gave)
@@ -70,7 +70,10 @@ async function ofExpert(ctx: Context, seated: Seated & { gave: boolean }): Promi
   }
 }
 
-/** A panel ends, marks and settles on its day. Until that is over the office hears only of marks without which it could go on. */
+/**
+ * A panel should end, score and settle on the session's day. Until that day is over, the office gets a task only if there are enough marks
+ * to continue without the awaited experts.
+ */
 async function ofOffice(ctx: Context, sitting: Sitting): Promise<Said | undefined> {
   const { session, assessment } = sitting
   const [unit, act] = [session.unitName, say('去看看', 'Look')]
@@ -122,7 +125,7 @@ export async function sessionTasks(ctx: Context): Promise<Task[]> {
   }
   if (holds(role, 'score:assessment', true)) {
     const all = await listSeated(ctx, node)
-    // Of those that have not begun: any whose time is over, and the next from its day on.
+    // Of the sessions not yet begun, show the missed ones, and the next one if its day has come.
     const due = all.filter(
       ({ session: { state, startsAt } }) => state === 'WAITING' && startsAt !== null && dayOf(new Date(startsAt)) <= dayOf(ctx.now),
     )

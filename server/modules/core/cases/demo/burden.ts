@@ -1,4 +1,4 @@
-/** 向下要材料、数字不对 in three counties: what is asked of those below, what they report and think of it, and figures that somebody doubts. */
+/** Demo information requests (向下要材料) with submissions and objections, and disputed figures (数字不对), in three counties. */
 import { agencyId } from '#modules/directory/agencies'
 import { demoId } from '#modules/directory/organisations'
 import { addDays } from '#rules'
@@ -16,7 +16,7 @@ interface Asked {
   only?: string
   every?: string
   minutes: number
-  /** Days from today until it is first due, and until it ends. */
+  /** The first due date and the end date, in days from today. */
   days: readonly [first: number, last: number]
 }
 
@@ -36,7 +36,7 @@ const request = (at: string, name: string, daysAgo: number, { days: [first, last
   ],
 })
 
-/** The request that was told as the n-th of its organisation. */
+/** Refers to the n-th demo request of an organisation. */
 const about = (at: string, n: number, name: string) => ({ entryId: toldId('info-request', at, n), name, organisationId: at })
 const stoves = about(relief, 0, '独居老人用火安全：有几户、换了几个灶')
 const beds = about(relief, 1, '敬老院空床位')

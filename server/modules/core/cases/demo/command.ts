@@ -1,4 +1,4 @@
-/** 指挥调度、值班: what happened in three counties; some of it waits for people of the demo. */
+/** Demo emergency dispatch (指挥调度) and duty shift (值班) cases in three counties. Some are pending for the demo users. */
 import { agencyId } from '#modules/directory/agencies'
 import { demoId } from '#modules/directory/organisations'
 import { addDays, formatDay } from '#rules'
@@ -20,7 +20,10 @@ const event = (area: string, daysAgo: number, report: object, ...steps: Told['st
 
 const handover = (area: string, ...steps: Told['steps']): Told => ({ procedure: 'handover', at: agencyId(area), steps })
 
-/** @param n the shift's day from today on; the roster has seven a township (server/modules/directory/registers/demo/seed.ts) */
+/**
+ * Builds a shift swap.
+ * @param n the shift's date in days from today; each township has seven shifts (server/modules/directory/registers/demo/seed.ts)
+ */
 function swap(area: string, n: number, who: string, wish: string, ...steps: Told['steps']): Told {
   const asked = (today: string) => {
     const day = addDays(today, n)
@@ -30,7 +33,10 @@ function swap(area: string, n: number, who: string, wish: string, ...steps: Told
   return { procedure: 'shift-swap', at: agencyId(area), steps: [['open', 'duty', who, 1, asked], ...steps] }
 }
 
-/** Accounts of those who are offered on the page of signing in, which are made last: nobody takes over from themselves. */
+/**
+ * Accounts of the demo users on the sign-in page, which are seeded last. Their steps need these ids, so that a user cannot take over their
+ * own shift.
+ */
 export const onDuty = [
   ['罗小琴', demoId('account', '19900000052')],
   ['李建明', demoId('account', '19900000061')],

@@ -1,4 +1,4 @@
-/** 彝人古镇社区 with its three co-building units: whistles, projects and a topic, some of which wait for people of the demo. */
+/** Demo whistles, projects and a topic for 彝人古镇社区 and its three co-building units. Some are pending for the demo users. */
 import { agencyId } from '#modules/directory/agencies'
 import { demoId } from '#modules/directory/organisations'
 import { addDays } from '#rules'

@@ -1,4 +1,4 @@
-/** 党务村务财务公开 of three villages, and what people asked about it. */
+/** Demo public disclosures (党务村务财务公开) of three villages, with residents' questions. */
 import { demoId } from '#modules/directory/organisations'
 import { addDays } from '#rules'
 import { type Told, toldId } from './told.ts'
@@ -28,7 +28,7 @@ const told = (
   ],
 })
 
-/** A question about the first that was told there, with its answer where it has one. */
+/** Builds a question about the organisation's first disclosure, with an optional answer. */
 const asked = (at: string, name: string, daysAgo: number, question: string, answer?: string): Told => ({
   procedure: 'open-question',
   at,

@@ -1,4 +1,7 @@
-/** 资讯 and 党员教育片: some can be read, some wait for a review; of films one of each kind came out this month. */
+/**
+ * Demo articles (资讯) and education films (党员教育片), published or awaiting review. One film of each kind was released in the last few
+ * days.
+ */
 import { demoId } from '#modules/directory/organisations'
 import { addDays } from '#rules'
 import type { Told } from './told.ts'
@@ -8,7 +11,7 @@ const community = demoId('village', '532301102006')
 const committee = (area: string) => demoId('committee', area)
 const pass = { verdict: 'PASS' }
 
-/** Whoever wrote it, then those who read it in turn; the latest so many days ago. */
+/** Builds one passed editorial review step per reviewer, all dated `daysAgo`. */
 const read = (readers: readonly string[], daysAgo: number): Told['steps'] =>
   (['first', 'second', 'final'] as const).flatMap((step, n) => {
     const [name] = readers.slice(n, n + 1)
@@ -26,7 +29,7 @@ const article = (
   steps: [['open', 'staff', writer, daysAgo, { reach: 'EVERYBODY', ...content }], ...read(readers, daysAgo)],
 })
 
-/** Twelve days from each of its people to the next; whoever made it hands it in on the day before it is read. */
+/** Builds a film case. It starts twelve days earlier for each person after the maker, who delivers the film the day before the reviews. */
 const film = (
   at: string,
   people: readonly string[],

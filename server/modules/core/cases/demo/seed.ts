@@ -31,7 +31,7 @@ export async function seed(ctx: Context, services: Services): Promise<void> {
     const n = told.get(`${procedure} ${at}`) ?? 0
     told.set(`${procedure} ${at}`, n + 1)
     const id = toldId(procedure, at, n)
-    // Of a branch its members are known, so that nobody of the demo is asked to judge what they wrote.
+    // Link steps to the branch members' accounts, so that a demo user is not asked to review their own work.
     const members = organisation.kind === 'BRANCH' ? await rosterOf(ctx, organisation) : []
     const accounts = new Map([...onDuty, ...members.map(({ name, memberId }) => [name, demoId('account', memberId)] as const)])
     const rows: Past[] = []

@@ -1,4 +1,4 @@
-/** The demo of service items: what the station of 金水河村 has done lately, a result that waits there, and a mandate. */
+/** Demo service cases at the station of 金水河村: recent applications, a result awaiting collection, and a mandate. */
 import { agencyId } from '#modules/directory/agencies'
 import { addDays, checkCharacter } from '#rules'
 import type { Told } from './told.ts'
@@ -6,7 +6,7 @@ import type { Told } from './told.ts'
 const area = '532530102201'
 const at = agencyId(area)
 
-/** No place has this code, so nobody has this number. */
+/** Builds a fictitious person. No real identity number has this area code. */
 function person(name: string, born: string) {
   const digits = `530000${born}901`
   return { name, identityNumber: `${digits}${checkCharacter(digits)}`, phone: '' }

@@ -1,9 +1,9 @@
-/** 兴滇英才: people nobody can be, at each stage, in three counties, and an objection to one of them. */
+/** Demo talent programme (兴滇英才) applications at different stages in three counties, and one objection. */
 import { agencyId } from '#modules/directory/agencies'
 import { checkCharacter } from '#rules'
 import { type Told, toldId } from './told.ts'
 
-/** A number with the right check character, of a person nobody can be. */
+/** Builds a fictitious person whose identity number has a valid check character. */
 const person = (name: string, n: number) => {
   const digits = `53000019000103${String(n).padStart(3, '0')}`
   return { name, identityNumber: `${digits}${checkCharacter(digits)}`, phone: '' }
@@ -26,7 +26,7 @@ const applies = (
   return { procedure: 'talent', at: agencyId(area, 'LABOUR'), area, steps: [['open', 'applicant', '', daysAgo, answers], ...steps] }
 }
 
-/** As far as the experts. */
+/** Builds the steps up to the expert review. */
 const checked = (daysAgo: number): Told['steps'] => [
   ['recommend', 'employer', '', daysAgo, { recommendation: '情况属实，是单位的骨干。', three: false }],
   ['accept', 'county', '', daysAgo - 4],

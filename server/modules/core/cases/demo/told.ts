@@ -1,14 +1,17 @@
 import { demoId } from '#modules/directory/organisations'
 import type { Answers, Chosen, Member } from '#procedures'
 
-/** One case as it was lived so far. */
+/** A demo case and the steps taken so far. */
 export interface Told {
   procedure: string
-  /** Where it is: the id of an organisation or an agency. */
+  /** The id of the case's organisation or agency. */
   at: string
-  /** The code of the place it concerns, where it belongs to one: then `at` is who opened it there. */
+  /** The area code, for a case that belongs to an area. `at` is then the office that opened it. */
   area?: string
-  /** Its steps, the opening first: who took it on which side, how many days ago, and what was said. `name` is empty at offices, which speak as one. `members` are those of a branch. */
+  /**
+   * The steps, starting with the opening. `name` is empty for offices, which act under the office's name. `members` is the roster, if the
+   * case belongs to a branch.
+   */
   steps: readonly (readonly [
     step: string,
     side: string,
@@ -18,10 +21,13 @@ export interface Told {
   ])[]
 }
 
-/** The id of a told case, for answers that name it. */
+/** Returns the id of a demo case, for answers that refer to it. */
 export const toldId = (procedure: string, at: string, n = 0): string => demoId('case', procedure, at, `${n}`)
 
-/** An entry of a register of the demo, as it is chosen in an answer. @param n its place in the list of its kind (server/modules/directory/registers/demo/seed.ts) */
+/**
+ * Refers to a demo register entry, as the value of a choice field.
+ * @param n its index in its register's list (server/modules/directory/registers/demo/seed.ts)
+ */
 export const onRecord = (register: string, organisationId: string, n: number, name: string): Chosen => ({
   entryId: demoId('entry', register, organisationId, `${n}`),
   name,

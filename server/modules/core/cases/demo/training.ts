@@ -1,4 +1,4 @@
-/** 培训 in three counties: what branches need to learn, classes to come and one that is over, and who is enrolled. */
+/** Demo training (培训) in three counties: training needs, upcoming classes, one finished class, and enrolments. */
 import { demoId } from '#modules/directory/organisations'
 import type { Member } from '#procedures'
 import { addDays } from '#rules'
@@ -67,7 +67,10 @@ const secretaries: Content = {
   teacher: onRecord('teachers', city.county, 3, '李桂仙'),
 }
 
-/** @param who a name on the roster of the branch; without, its first */
+/**
+ * Builds an enrolment.
+ * @param who a name on the branch's roster; defaults to the first member
+ */
 const enrolled = (
   who: string | undefined,
   content: Content,

@@ -1,4 +1,4 @@
-/** 参观 of halls in three counties and of the province: asked for, booked, and visited. */
+/** Demo visits (参观) to the exhibition halls of three counties and the province: requested, booked and completed. */
 import { demoId } from '#modules/directory/organisations'
 import { addDays } from '#rules'
 import { onRecord, type Told } from './told.ts'

@@ -1,4 +1,7 @@
-/** 报材料: a request stands on 今天 of each unit that it is addressed to, each time it is due, until they have reported or are excused. */
+/**
+ * Submission tasks (报材料). For each due date, an information request appears on 今天 of every addressed unit until the unit submits or is
+ * excused.
+ */
 import { findPlaces, reachOf } from '#modules/directory/agencies'
 import { type Context, type Node, type Services, sql, type Task } from '#platform'
 import type { Answers } from '#procedures'
@@ -15,16 +18,16 @@ interface Standing {
   version: number
   askerId: string
   shownOn: string
-  /** When this unit reported last. */
+  /** The date of this unit's latest submission. */
   reportedOn: string | null
 }
 
-/** Of the requests that stand above a unit, so many are looked at. */
+/** The maximum number of active requests checked per unit. */
 const mostLooked = 200
 
 /**
- * The time it is due that today belongs to, and since when. A report counts for the due day that is nearest: so one that is a little late does not count for the
- * next, and what was missed does not pile up.
+ * Returns the start and due date of the current reporting period. A submission counts for the nearest due date, so a slightly late one does
+ * not count for the next period, and missed periods do not accumulate.
  */
 function roundOf({ firstOn, every, times }: Answers, shownOn: string, today: string): { since: string; due: string | null } {
   if (typeof firstOn !== 'string') return { since: shownOn, due: null }
@@ -39,7 +42,10 @@ function roundOf({ firstOn, every, times }: Answers, shownOn: string, today: str
   return { since, due }
 }
 
-/** What this organisation or agency has still to report. @param postId in which post */
+/**
+ * Lists the submissions that this organisation or agency still owes, as tasks.
+ * @param postId the post that gets the tasks
+ */
 export async function owedBy(
   ctx: Context,
   keys: Pick<Services, 'secrets'>,

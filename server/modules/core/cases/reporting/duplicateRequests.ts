@@ -1,13 +1,13 @@
 /**
- * Is what somebody wants reported on record already? Its words are compared, item by item, with what the platform's records are called. Meaning is not
- * understood: that is left to whoever agrees to the request (procedures/governance/infoRequest.ts).
+ * Detects requests for data that the platform already has, by matching each requested item against known phrases. Only the wording is
+ * compared. The request's approver judges the meaning (procedures/governance/infoRequest.ts).
  */
 import type { Answers } from '#procedures'
 
 const list = '(人数|总数|数量?|名单|花?名册|台账|清单)'
 const meeting = '(三会一课|主题党日(活动)?|支部党员大会|党员大会|支委会|支部委员会|党小组会|党课|组织生活会)'
 
-/** By the choices of the question `known`. The first that fits holds. */
+/** Patterns for each option of the field `known`. The first match wins. */
 const wordings = Object.entries({
   FLOATING: `(流动|流出|流入|外出(务工)?)党员${list}?`,
   MEMBERS: `(正式|预备)?党员(${list}|基本信息|信息)|多少名?党员`,
@@ -19,7 +19,7 @@ const wordings = Object.entries({
   CASES: `办件(量|${list})|办结(率|数量?)|超期办?件${list}?|办了多少事|超没超期`,
 }).map(([kind, words]) => ({ kind, same: new RegExp(`^(${words})$`), alike: new RegExp(words) }))
 
-/** Words that do not change what is asked for. */
+/** Filler words that do not change what is requested. */
 const before =
   /^(请|报送|上报|填报|报|提供|统计|汇总|[各本全每]个?(单位|县|乡镇|镇|乡|村|社区|党?支部(?=的|党员))|最新|现有|目前|[本今去上]个?(年度?|季度|月)|\d{4}年度?|有)+/
 const after = /(情况|统计|汇总|明细|数据|一览|报?表|等)+$/
@@ -29,7 +29,10 @@ const plain = (item: string) =>
     .replace(before, '')
     .replace(after, '')
 
-/** The answers of the form `compared`. An item is the `SAME` when it says nothing else, and `ALIKE` when it says more: 困难党员名单. */
+/**
+ * Computes the answers of the comparison form. An item is `SAME` if it matches a phrase exactly, and `ALIKE` if it contains more, such as
+ * 困难党员名单.
+ */
 export function compared(typed: string): Answers {
   const items = typed.normalize('NFKC').split(/[、,;:。?!\n和及与]/)
   for (const [match, test] of [

@@ -1,4 +1,7 @@
-/** 向下级要材料: whom a request is addressed to and on which days it is due. Its price and the tasks of those below (dueSubmissions.ts) are both read from this. */
+/**
+ * Information requests to lower units (向下级要材料): recipients and due dates. Both the workload estimate and the recipients' tasks
+ * (dueSubmissions.ts) use them.
+ */
 import { findPlaces, reachOf } from '#modules/directory/agencies'
 import { isAgency } from '#contract/roles'
 import { type Context, type Node, type RawBuilder, Scope, sql, validationError } from '#platform'
@@ -12,7 +15,10 @@ import { chosenBy } from '../caseDetail.ts'
 
 type Asker = Pick<Node, 'id' | 'path' | 'kind'>
 
-/** SQL: which organisations or agencies `o` are of each level. A department asks the same department of prefectures and counties, a government their governments. */
+/**
+ * SQL: the condition on organisation or agency `o` for each level. At prefecture and county level, a department addresses the same
+ * department, and a government addresses governments.
+ */
 function levelsOf(asker: Asker): Partial<Record<string, RawBuilder<unknown>>> {
   const department = asker.path.slice(reachOf(asker.path).length)
   const [governs, leads] = isAgency(asker)
@@ -23,7 +29,7 @@ function levelsOf(asker: Asker): Partial<Record<string, RawBuilder<unknown>>> {
     COUNTY: sql`${governs} and o.county not like '%00'`,
     TOWNSHIP: sql`${leads} and o.area_code like '%000' and o.area_code not like '%000000'`,
     VILLAGE: sql`${leads} and o.area_code not like '%000'`,
-    /** No answer: it asks whether anybody is below at all. */
+    /** Not a form option. Used to check whether the requester has any lower units. */
     ANY: sql`true`,
     BRANCH: sql`o.kind in ('BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'FLOATING_ORG')`,
   }
@@ -31,7 +37,7 @@ function levelsOf(asker: Asker): Partial<Record<string, RawBuilder<unknown>>> {
 
 const namesIn = ({ only }: Answers): string[] => (typeof only === 'string' ? only.split(/[、,，;；\s]+/).filter(Boolean) : [])
 
-/** SQL: `id`, `name` and `path` of the units that are to report. A request that names no level is for those directly below. */
+/** SQL: selects `id`, `name` and `path` of the units that must report. A request without a level addresses the direct children. */
 function addressees(asker: Asker, answers: Answers): RawBuilder<unknown> {
   const [table, name, ended] = isAgency(asker)
     ? [sql`agencies.agency`, sql`o.name`, sql`o.closed_on`]
@@ -49,11 +55,11 @@ export const isAddressed = async (ctx: Context, asker: Asker, answers: Answers, 
 
 const monthsApart: Partial<Record<string, number>> = { MONTH: 1, QUARTER: 3, YEAR: 12 }
 
-/** The day on which it is due for the n-th time, the first being 0. */
+/** Returns the n-th due date, counting from 0. */
 export const dueFor = (firstOn: string, every: unknown, n: number): string =>
   every === 'WEEK' ? addDays(firstOn, 7 * n) : addMonths(firstOn, n * (monthsApart[String(every)] ?? 0))
 
-/** 每周五, 每月5日. */
+/** Formats the schedule in Chinese, such as 每周五 or 每月5日. */
 function dueInWords(firstOn: string, every: unknown): string {
   const date = Number(firstOn.slice(8))
   const day = date === 31 ? '最后一天' : `${date}日`
@@ -65,7 +71,10 @@ function dueInWords(firstOn: string, every: unknown): string {
 
 const amiss = (key: string, zh: string, en: string) => validationError('INVALID', `body.answers.${key}`, zh, en)
 
-/** Who reports, and how many they are. @throws DomainError INVALID where nobody would, or a name does not mean one unit */
+/**
+ * Counts and describes the addressed units.
+ * @throws DomainError INVALID if there are none, or a name does not match exactly one unit
+ */
 async function counted(ctx: Context, asker: Asker, said: Answers): Promise<Answers> {
   const all = addressees(asker, said)
   const [unclear] = await ctx.query(sql<{ name: string; units: number }>`
@@ -105,7 +114,7 @@ export const ofRequests: Partial<StepHooks> = {
 }
 
 export const ofObjections: Partial<StepHooks> = {
-  /** The unit to be excused is that of the post in which somebody objects. */
+  /** The unit to excuse is the node of the objector's post. */
   async opens(ctx, services, _at, said) {
     if (said['own'] !== true) return {}
     const unit = ctx.caller.post?.node
@@ -115,7 +124,7 @@ export const ofObjections: Partial<StepHooks> = {
       return { place: { entryId: unit.id, name: unit.name, organisationId: unit.id } }
     throw amiss('own', `这一项本来就不用${unit?.name ?? '您这里'}报。`, 'Your unit is not asked for this anyway.')
   },
-  /** A unit that is excused may read why; by that dueSubmissions.ts knows it. */
+  /** Gives an excused unit read access to the objection. dueSubmissions.ts recognises excused units by this turn. */
   async moved(ctx, _services, whole) {
     const { place } = whole.life.answers
     if (stateOf(whole.life) !== 'EXCUSED' || !isChosen(place)) return

@@ -1,4 +1,7 @@
-/** Closed cases by the hundred, written as packing would have left them, and taken away again. No step is taken and no event made, so nothing follows from them. */
+/**
+ * Imports closed cases in bulk, directly in packed form, and deletes them again. Takes no steps and emits no events, so it has no side
+ * effects.
+ */
 import { randomUUID } from 'node:crypto'
 import { type Context, type Node, type RawBuilder, type Services, sql } from '#platform'
 import type { Person } from '#procedures'
@@ -8,7 +11,7 @@ import { anyNumber } from '../numbers.ts'
 import { type EntryRow, sealPacked } from './packed.ts'
 
 export interface Closed {
-  /** The number it bore. */
+  /** The case's number in the previous system. */
   former: string
   procedure: string
   version: number
@@ -16,18 +19,21 @@ export interface Closed {
   openedOn: string
   closedOn: string
   state: string
-  /** The identity number may be empty. Nobody's account is joined to the case by it. */
+  /** The identity number may be empty. It never links the case to an account. */
   applicant: Omit<Person, 'phone'>
   rows: readonly EntryRow[]
 }
 
 /**
- * An office may begin with no case and have 50,000 a minute later. A plan kept from the empty table checks each foreign key by reading the whole county, until
- * PostgreSQL next takes statistics.
+ * Disables cached plans for this transaction. An office may go from no cases to 50,000 in a minute. A plan cached for the empty table would
+ * scan the whole county for each foreign key check, until PostgreSQL updates its statistics.
  */
 const planAnew = (ctx: Context) => ctx.query(sql`set local plan_cache_mode = force_custom_plan`)
 
-/** They are cases of this office alone. @param aboutId what they came with, by which they are taken away */
+/**
+ * Inserts closed cases that belong only to this office.
+ * @param aboutId the id of the import, by which they can be deleted again
+ */
 export async function bringIn(
   ctx: Context,
   services: Pick<Services, 'secrets'>,
@@ -42,7 +48,7 @@ export async function bringIn(
     unnest(${some.map(({ county }) => county)}::text[], ${some.map(({ id }) => id)}::uuid[],
       ${sql.join(each.map(([type, value]) => sql`${some.map(value)}::${sql.raw(type)}[]`))})`
   await planAnew(ctx)
-  // Whoever draws a number that is taken draws again.
+  // Retry the cases whose random number was already taken.
   for (let left = all; left.length > 0;) {
     const written = await ctx.query(sql<{ id: string }>`
       insert into cases.case (county, id, number, former, procedure, version, state, area_code, opened_on, closed_on, entries, key_sealed, received_by, about_id, packed)
@@ -62,7 +68,7 @@ export async function bringIn(
     const numbered = new Set(written.map(({ id }) => id))
     left = left.filter(({ id }) => !numbered.has(id))
   }
-  // The turn comes first: by it the walls let the office write the rest.
+  // Insert the turns first: row-level security needs them to allow the other inserts.
   await ctx.query(sql`
     insert into cases.turn (county, case_id, since, done_on, side, id, node_id, path)
     select t.*, gen_random_uuid(), ${office.id}, ${office.path}
@@ -82,7 +88,10 @@ export async function bringIn(
   ])
 }
 
-/** Of each of these, is there a case of this office with its former number, and does it say the same? Of one that was erased, who it was of is not compared. */
+/**
+ * Compares each case with this office's case of the same former number. Gives undefined where there is none. The applicant of an erased
+ * case is not compared.
+ */
 export async function alreadyIn(
   ctx: Context,
   { secrets }: Pick<Services, 'secrets'>,
@@ -108,13 +117,16 @@ export async function alreadyIn(
   })
 }
 
-/** Deletes so many of the cases that were brought in with this. @returns how many there were */
+/**
+ * Deletes up to `most` cases of an import.
+ * @returns the number of deleted cases
+ */
 export async function takeAway(ctx: Context, office: Pick<Node, 'id'>, aboutId: string, most: number): Promise<number> {
   await planAnew(ctx)
   const some = await ctx.query(sql<{ county: string; id: string }>`
     select county, id from cases.case where about_id = ${aboutId} and received_by = ${office.id} and former is not null limit ${most} for update`)
   const those = sql`(select * from unnest(${some.map(({ county }) => county)}::text[], ${some.map(({ id }) => id)}::uuid[]))`
-  // The turns go last: without them the walls hide the others. An erased case has entries.
+  // Delete the turns last, or row-level security would hide the other rows. Erased cases are unpacked, so they have entries.
   for (const table of ['cases.concerned', 'cases.packed', 'cases.entry', 'cases.turn'])
     await ctx.query(sql`delete from ${sql.table(table)} where (county, case_id) in ${those}`)
   await ctx.query(sql`delete from cases.case where (county, id) in ${those}`)

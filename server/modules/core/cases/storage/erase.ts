@@ -1,4 +1,7 @@
-/** Erasing a case: its key is destroyed, and with it every answer; names, hashes and whoever it was of go too. What happened on which day stays. */
+/**
+ * Erases a case's personal data. Destroys its key, and so all answers, and removes names, hashes and the link to the applicant. Steps and
+ * dates remain.
+ */
 import { backupDays } from '#modules/core/exchange'
 import { type Context, deleteFiles, ofRecords, type Services, sql } from '#platform'
 import { filesIn } from '#procedures'
@@ -8,7 +11,10 @@ import { consequencesOf } from '../workflow/stepHooks.ts'
 import { unpack } from './packed.ts'
 import { readCaseDetail, type CaseDetail } from '../caseDetail.ts'
 
-/** @param case a closed one @returns the day from which no backup holds it any more */
+/**
+ * Erases a closed case.
+ * @returns the date from which no backup contains the data
+ */
 export async function eraseCase(
   ctx: Context,
   services: Pick<Services, 'secrets'>,
@@ -21,14 +27,14 @@ export async function eraseCase(
     sql`update cases.case set key_sealed = null, secret_sealed = null, secret_hash = null, applicant_id = null where county = ${county} and id = ${id}`,
   )
   await ctx.query(sql`update cases.slip set secret_sealed = null, secret_hash = null where case_id = ${id}`)
-  // Which official acted stays; who asked does not.
+  // Keep the officers' account ids, but remove the applicant's.
   await ctx.query(sql`
     update cases.entry set answers = null, account_id = case when node_id is not null then account_id end where county = ${county} and case_id = ${id}`)
   await ctx.query(sql`update cases.turn set person_id = null, hands = '{}' where county = ${county} and case_id = ${id}`)
   await ctx.query(sql`delete from cases.concerned where county = ${county} and case_id = ${id}`)
-  // Photos and papers went with the answers.
+  // Attachments are deleted together with the answers.
   const files = new Set(rows.flatMap(({ answers }) => filesIn(answers).map(({ fileId }) => fileId)))
-  // The same certificate may have been sent with another case of theirs, at any office, whose answers are sealed too.
+  // Keep files that are also attached to another case of this applicant, at any office. Those cases must be decrypted to check.
   const others = await ctx.query(sql<{ county: string; id: string }>`
     select county, id from cases.case where applicant_id = ${applicantId} and id <> ${id} and key_sealed is not null`)
   for (const other of files.size === 0 ? [] : others) {
@@ -37,16 +43,16 @@ export async function eraseCase(
     )
     for (const { answers } of whole.rows) for (const { fileId } of filesIn(answers)) files.delete(fileId)
   }
-  // A stranger's word erases what strangers sent; a worker's photo may stand in other records too.
+  // An anonymous reporter may delete only anonymous uploads. A worker's photo may also be used in other records.
   const whose = findProcedure(procedure)?.sealed === true ? sql`account_id = ${ofRecords}` : sql`true`
   await deleteFiles(ctx, sql`id = any(${[...files]}::uuid[]) and ${whose}`)
-  // Another case of theirs may be erased or opened at this moment.
+  // Lock the person, because another of their cases may be opened or erased concurrently.
   await ctx.query(sql`select from persons.person where id = ${applicantId} for update`)
-  // What they only said of themselves they said here.
+  // An unverified identity number came from the person's cases, so remove it with the last one.
   await ctx.query(sql`
     update persons.person set identity_sealed = null, identity_hash = null
     where id = ${applicantId} and proven_on is null and not exists (select from cases.case k where k.applicant_id = ${applicantId})`)
-  // Somebody who was only served at a counter is known no more once the last of their cases is erased.
+  // A person without an account (served only at a counter) is deleted with their last case.
   await ctx.query(sql`
     delete from persons.person p where p.id = ${applicantId}
       and not exists (select from platform.account where person_id = p.id)

@@ -1,4 +1,4 @@
-/** Given cases that ended long ago: once they are packed, everybody reads what they read before, and nobody more. */
+/** Tests that packing old closed cases changes neither their content nor who can read them. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { getFollowedPaper } from '#contract/core/caseDocuments'
@@ -57,7 +57,7 @@ const at = (who: Who, caseId: string) => ({ organisationId: posts[who][1], caseI
 const takes = (who: Who, caseId: string, step: string, answers = {}, entryId: string = randomUUID()) =>
   people[who].call(contract.takeStep, { params: { ...at(who, caseId), entryId }, body: { step, answers, seen: 99 } })
 
-/** Changes the days of cases, and counts them anew. */
+/** Updates the dates of cases and rebuilds the rollups. */
 const backdate = (how: RawBuilder<unknown>) =>
   testApp.inside(async (ctx) => {
     await ctx.query(sql`update cases.case set ${how}`)
@@ -95,14 +95,14 @@ beforeAll(async () => {
 })
 afterAll(() => testApp.close())
 
-/** Rows of each table that a case has. */
+/** Counts a case's rows in each table. */
 const rowsOf = (id: string) =>
   testApp.inside((ctx) =>
     ctx.get(sql<Record<string, number>>`
       select ${sql.join(['entry', 'packed', 'turn', 'concerned'].map((name) => sql`(select count(*) from ${sql.table(`cases.${name}`)} where case_id = ${id}) as ${sql.ref(name)}`))}`),
   )
 
-/** Whatever anybody can ask of these cases: what is answered, or only how it is refused. */
+/** Reads the cases in every way and as every user. Records each response body, or the status of an error. */
 async function everythingRead(): Promise<Record<string, unknown>> {
   const read: Record<string, unknown> = {}
   const note = async (name: string, asked: Promise<{ status: number; body: unknown }>) => {
@@ -139,7 +139,7 @@ async function everythingRead(): Promise<Record<string, unknown>> {
   return read
 }
 
-test('ninety days after its end a time line is one row, and every reader is told what they were told before', async () => {
+test('a case is packed into one row 90 days after closing, and all responses stay the same', async () => {
   const before = await everythingRead()
   expect(before).toMatchObject({
     'finance paid': { state: 'PAID' },
@@ -167,7 +167,7 @@ test('ninety days after its end a time line is one row, and every reader is told
   expect((await testApp.stranger.ask(getFollowedPaper, { params: { number, entryId }, secret })).status).toBe(200)
 })
 
-test('an office finds its cases by village, township, county and prefecture', async () => {
+test('an office can filter its cases by village, township, county and prefecture', async () => {
   const found = async (who: Who, area: string, view: 'all' | 'waiting' = 'all') => {
     const { items } = await people[who].call(contract.listCases, { params: { organisationId: posts[who][1] }, query: { view, area } })
     return items.map(({ name }) => name).toSorted()
@@ -180,7 +180,7 @@ test('an office finds its cases by village, township, county and prefecture', as
   expect(await found('police', town)).toEqual([])
 })
 
-test('a name that thousands bear is found as a rare one is, page after page', async () => {
+test('searching for a very common name returns the same pages as for a rare one', async () => {
   const pages = async (who: Who) => {
     const names: string[] = []
     for (let cursor: string | null | undefined; cursor !== null;) {
@@ -205,7 +205,7 @@ test('a name that thousands bear is found as a rare one is, page after page', as
   expect(await each()).toEqual(rare)
 })
 
-test('a packed time line opens neither without a part in the case nor in the row of another', async () => {
+test("a packed timeline is hidden from non-participants, and cannot be decrypted in another case's row", async () => {
   expect(await transact(testApp.app.services.pool, (ctx) => ctx.query(sql`select from cases.packed`))).toEqual([])
   const swapped = testApp.inside(async (ctx) => {
     await ctx.query(
@@ -219,7 +219,7 @@ test('a packed time line opens neither without a part in the case nor in the row
   await expect(swapped).rejects.toThrow('authenticate')
 })
 
-test('a case that goes on after its end has its entries again, and is packed again later', async () => {
+test('a packed case is unpacked when it changes, and is packed again later', async () => {
   const read = () => resident.call(contract.getMyCase, { params: { caseId: ids.paid } })
   const before = await read()
   await testApp.inside(async (ctx) => {
@@ -232,7 +232,7 @@ test('a case that goes on after its end has its entries again, and is packed aga
   expect(await rowsOf(ids.paid)).toMatchObject({ entry: 0, packed: 1 })
 })
 
-test('of a packed case that is erased only steps and days are left, also where another case has taken the id of a step', async () => {
+test('erasing a packed case leaves only steps and dates, even if another case has reused an entry id', async () => {
   const params = at('chief', ids.paid)
   const before = await people.chief.call(contract.getCase, { params })
   await takes('town', ids.open, 'accept', {}, before.entries[1]?.id)

@@ -1,4 +1,4 @@
-/** Every night, cases of public services that ended a while ago are packed (ADR 0028). */
+/** Nightly job that packs old closed public-service cases into one compressed row each (ADR 0028). */
 import { type Context, type Job, type Services, sql } from '#platform'
 import { addDays, count, dayOf, nationalDefault } from '#rules'
 import { openKey } from './answers.ts'
@@ -6,11 +6,14 @@ import { type EntryRow, type Kept, openKept, sealPacked, timeLines } from './pac
 
 const atOnce = 500
 
-/** SQL: may the case `k` be packed, once it is old enough? The index `case_to_pack` says the same. Of an erased case little is left, and no key. */
+/**
+ * SQL: true if case `k` can be packed once it is old enough. Must match the index `case_to_pack`. Erased cases are skipped: they are small
+ * and have no key.
+ */
 const isToPack = sql<boolean>`k.closed_on is not null and not k.packed and k.key_sealed is not null
   and split_part(k.procedure, '.', 1) in ('service', 'life', 'disability-subsidy', 'senior-card')`
 
-/** At 02:40 in Asia/Shanghai, a portion at a time. */
+/** Runs in batches at 02:40 in Asia/Shanghai. */
 export const packClosed = (services: Services): Job => ({
   name: 'cases.pack',
   cron: '40 18 * * *',
@@ -33,7 +36,7 @@ async function packSome(ctx: Context, services: Pick<Services, 'secrets' | 'log'
       const rows = (byCase.get(id) ?? []).flatMap((row) => openKept(key, row))
       return key === undefined ? [] : [{ county, id, sealed: sealPacked(key, id, rows) }]
     } catch (error) {
-      services.log.error({ case: id, error }, 'a case cannot be opened; it stays unpacked')
+      services.log.error({ case: id, error }, 'cannot decrypt case; leaving it unpacked')
       return []
     }
   })
@@ -43,7 +46,8 @@ async function packSome(ctx: Context, services: Pick<Services, 'secrets' | 'log'
       insert into cases.packed (county, case_id, entries)
       select * from unnest(${packs.map(({ county }) => county)}::text[], ${packs.map(({ id }) => id)}::uuid[], ${packs.map(({ sealed }) => sealed)}::bytea[])`),
     ctx.query(sql`delete from cases.entry where (county, case_id) in ${among(packs)}`),
-    // The first turn of each office and person stays: by it their lists find the case, and the walls let them in. The others follow from the time line.
+    // Keep the first turn of each office and person, which lists and row-level security need. The other turns can be derived from the
+    // timeline.
     ctx.query(sql`
       delete from cases.turn t where (county, case_id) in ${among(packs)} and not first and not follows and exists (
         select from cases.turn f where f.county = t.county and f.case_id = t.case_id and f.first

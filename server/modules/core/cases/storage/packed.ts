@@ -1,6 +1,6 @@
 /**
- * The time line of a case as one row: its entries, compressed, then sealed with the key of the case. Readers take it in place of the entries and see no
- * difference; whatever changes the case makes rows of it again first. Which cases are packed, and when: `pack.ts`.
+ * The packed format: all entries of a case in one row, compressed and then encrypted with the case key. Reads handle it transparently. Code
+ * that changes a case must unpack it first. `pack.ts` decides which cases are packed, and when.
  */
 import { randomUUID } from 'node:crypto'
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
@@ -14,32 +14,32 @@ export interface EntryRow {
   side: string
   nodeId: string | null
   accountId: string | null
-  /** Who took it, where members know each other. */
+  /** The name of the user who took the step. Recorded only within organisations, where members know each other. */
   byName: string | null
   on: string
-  /** The moment, where it was not now; ISO 8601. */
+  /** The time of the step in ISO 8601. Defaults to now. */
   at?: string
   state: string
   answers: Answers
 }
 
-/** Words that most cases hold, known to the compression beforehand. Never change it: what was packed opens only with this very text. */
+/** Preset compression dictionary of common strings. Never change it: existing rows can be decompressed only with this exact text. */
 const dictionary = Buffer.from(
   '"WITHDRAWN""REFUSED""reason":"CORRECTING""fileId":"check","machine",null,null,null,"ISSUED""DELIVERED""DECIDING""GRANTED""ACCEPTED""accept","town",' +
     'true,false,"RECEIVED",{"applicant":{"person":{"name":"","identityNumber":"53","phone":"1"open","citizen",null,"202Z",{}],["',
 )
 
-/** Half a kilobyte is compressed as well in a small window, and setting up a large one takes longer than the work. */
+/** A small window compresses half a kilobyte just as well, and setting up a large one takes longer than the compression. */
 const options = { dictionary, windowBits: 12, memLevel: 4, chunkSize: 2048 }
 
 const listed = ({ id, step, side, nodeId, accountId, byName, on, at, state, answers }: EntryRow) =>
   [id, step, side, nodeId, accountId, byName, on, at ?? '', state, answers] as const
 
-/** What `cases.packed` holds of these entries. */
+/** Compresses and encrypts entries for `cases.packed`. */
 export const sealPacked = (key: Buffer, caseId: string, rows: readonly EntryRow[]): Buffer =>
   seal(key, caseId, deflateRawSync(JSON.stringify(rows.map(listed)), options))
 
-/** @throws Error when it was altered or stands in the row of another case */
+/** @throws Error if the ciphertext was altered or belongs to another case */
 function openPacked(key: Buffer, caseId: string, sealed: Buffer): EntryRow[] {
   const rows = JSON.parse(inflateRawSync(unseal(key, caseId, sealed), options).toString('utf8')) as ReturnType<typeof listed>[]
   return rows.map(([id, step, side, nodeId, accountId, byName, on, at, state, answers]) => {
@@ -47,15 +47,18 @@ function openPacked(key: Buffer, caseId: string, sealed: Buffer): EntryRow[] {
   })
 }
 
-/** SQL: entries, and each packed case as one of them: without a step, under the id of the case. One statement reads both, so nobody finds a case between the two. */
+/**
+ * SQL: all entries, plus one row per packed case with an empty step and the case's id. One statement reads both tables, so a case is never
+ * missed while it is being packed.
+ */
 export const timeLines = sql`(
   select county, case_id, place, id, step, side, node_id, account_id, by_name, on_day, at, state, answers from cases.entry
   union all select county, case_id, 0, case_id, '', '', null, null, null, null, null, '', entries from cases.packed)`
 
-/** A row of `timeLines` as it is read. */
+/** A row of `timeLines` before decryption. */
 export type Kept<Row> = Row & { sealed: Buffer | null }
 
-/** The entry in such a row, or all that are packed in it. */
+/** Decrypts a row of `timeLines` into one entry, or into all entries of a packed case. */
 export function openKept<Row extends Kept<Pick<EntryRow, 'id' | 'step'>>>(
   key: Buffer | undefined,
   { sealed, ...row }: Row,
@@ -64,7 +67,7 @@ export function openKept<Row extends Kept<Pick<EntryRow, 'id' | 'step'>>>(
   return key === undefined || sealed === null ? [] : openPacked(key, row.id, sealed)
 }
 
-/** A packed case has its entries again; with any other nothing happens. */
+/** Restores the entry rows of a packed case. Does nothing if the case is not packed. */
 export async function unpack(ctx: Context, { county, id, key }: { county: string; id: string; key: Buffer | undefined }): Promise<void> {
   if (key === undefined) return
   const packed = await ctx.find(
@@ -78,7 +81,7 @@ export async function unpack(ctx: Context, { county, id, key }: { county: string
         insert into cases.entry (county, id, case_id, place, step, side, node_id, account_id, by_name, on_day, at, state, answers)
         values (${county}, ${entryId}, ${id}, ${n + 1}, ${row.step}, ${row.side}, ${row.nodeId}, ${row.accountId}, ${row.byName}, ${row.on}, ${row.at}, ${row.state},
           ${sealAnswers(key, entryId, row.answers)}) on conflict (county, id) do nothing returning id`)
-    // Callers choose the ids of steps. One that another case was given meanwhile must not keep this case from being erased.
+    // Clients choose entry ids. If another case has taken this id since packing, use a new one, so that erasure is not blocked.
     if ((await put(row.id)).length === 0) await put(randomUUID())
   }
 }

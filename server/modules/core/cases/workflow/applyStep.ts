@@ -1,4 +1,4 @@
-/** Taking a step: what follows from it for the case, for whoever has to act next, and for the clocks. */
+/** Applies a step: stores its entry and updates the case's state, turns and deadlines. */
 import { randomUUID } from 'node:crypto'
 import { reachOf } from '#modules/directory/agencies'
 import { type Context, type Services, sql } from '#platform'
@@ -35,22 +35,23 @@ export interface Taken {
   entryId: string
   step: string
   side: string
-  /** The office that acts; null for the applicant and the machine. */
+  /** The acting office. Null for the applicant and for automatic steps. */
   nodeId: string | null
   answers: Answers
-  /** Answers that are `brought`, where whoever has the step taken knows them. */
+  /** Values of the server-filled fields (marked `brought`), if the calling code knows them. */
   brought?: Answers
-  /** The account whose hand it is, where a system takes the step. */
+  /** The account to record as the actor when a system takes the step. */
   handOf?: string
 }
 
-/** Whoever acts by the secret of a receipt acts as its holder, whoever is signed in on that device. */
+/** Returns the acting account, or null if the caller uses a receipt secret, even when a user is signed in on that device. */
 const whoActs = ({ caller }: Context): string | null => (caller.record === undefined ? (caller.account?.id ?? null) : null)
 
 /**
- * The case after a step that is not refused, and after what the machine does at once. Written down, with whoever has to act next.
- * @param taken null: only the machine acts, because a time has run out or the case has just been opened
- * @param opens nobody has had a turn in it yet
+ * Applies a validated step and any automatic steps that follow it, stores them, and assigns the next turns.
+ * @param taken null to run only automatic steps, after a timeout or on opening
+ * @param opens true for a new case, which has no pending turns yet
+ * @returns the updated case
  */
 export async function move(ctx: Context, services: Services, whole: CaseDetail, taken: Taken | null, opens = false): Promise<CaseDetail> {
   const { defined } = whole
@@ -84,7 +85,7 @@ export async function move(ctx: Context, services: Services, whole: CaseDetail, 
     closedOn: defined.states[stateOf(life)]?.end === undefined ? null : (whole.closedOn ?? rows.at(-1)?.on ?? today),
   }
   if (whole.closedOn !== null) await unpack(ctx, whole)
-  // An id that was used before is told as that: what fails behind it would be told instead.
+  // Insert the entries first, so that a reused id is reported as such and not hidden by a later statement's error.
   await addEntries(ctx, whole, whole.rows.length, added)
   await Promise.all([
     setTurns(ctx, next, today, opens ? undefined : whole),
@@ -100,14 +101,14 @@ export async function move(ctx: Context, services: Services, whole: CaseDetail, 
   return next
 }
 
-/** What was decided about another case happens there. */
+/** Takes the step that this decision triggers in the related case (`moves` in the definition). */
 async function moveAbout(ctx: Context, services: Services, { defined, life }: CaseDetail, taken = ''): Promise<void> {
   const { field, name } = partsOf(defined.steps[taken]?.moves ?? '')
   const about = await chosenBy(ctx, services, life.answers, field, true)
   if (about !== undefined) await moveByItself(ctx, services, about, name)
 }
 
-/** The machine takes this step, unless it cannot be taken now. */
+/** Takes an automatic step. Does nothing if the step is not allowed now. */
 export async function moveByItself(
   ctx: Context,
   services: Services,
@@ -135,7 +136,10 @@ const byMachine = async (
   answers: await broughtBy(ctx, services, defined, step, life.answers),
 })
 
-/** Writes down steps that were taken. @param before how many there were */
+/**
+ * Inserts entries.
+ * @param before the number of entries that the case already has
+ */
 export async function addEntries(
   ctx: Context,
   { county, id, key }: Pick<CaseDetail, 'county' | 'id' | 'key'>,
@@ -152,20 +156,20 @@ export async function addEntries(
       as e(id, case_id, place, step, side, node_id, account_id, by_name, on_day, at, state, answers)`)
 }
 
-/** Whoever has to act hears of it. */
+/** Emits `cases.case.moved`, which triggers the notifications. */
 export function tellMoved(ctx: Context, { county, id, procedure, receivedBy, offices, rows, life }: CaseDetail): void {
   const from = [...offices.values()].find((office) => office.id === receivedBy)
   const data = { procedure, step: rows.at(-1)?.step, state: stateOf(life) }
   ctx.emit({ type: 'cases.case.moved', county, nodeId: receivedBy, path: from?.path ?? '', subjectId: id, data })
 }
 
-/** Due days once more, by the calendar as it now stands. */
+/** Recomputes a case's deadlines with the current working-day calendar. */
 export async function reckonAgain(ctx: Context, whole: CaseDetail): Promise<void> {
   await setDues(ctx, whole)
   await setPlace(ctx, whole)
 }
 
-/** Where the case stands now, and when the machine has to look at it again. */
+/** Updates the case row: state, deadline, visibility, and the date of the next timeout check. */
 function setPlace(ctx: Context, { defined, county, id, life, rows, closedOn, receivedBy, offices }: CaseDetail): Promise<unknown> {
   const [promised] = clocksOf(defined, life)
   const here = dueHere(defined, life)
@@ -188,14 +192,14 @@ function setPlace(ctx: Context, { defined, county, id, life, rows, closedOn, rec
     where county = ${county} and id = ${id}`)
 }
 
-/** Somebody whom a correction took out of a case does not find it any more. */
+/** Removes from `cases.concerned` the people whom a correction removed from the answers. */
 async function forgetGone(ctx: Context, { county, id, life }: CaseDetail, next: CaseDetail): Promise<void> {
   const gone = [...peopleIn(life.answers), ...childIn(life.answers)].flatMap(([field]) => (field in next.life.answers ? [] : [field]))
   if (gone.length > 0)
     await ctx.query(sql`delete from cases.concerned where county = ${county} and case_id = ${id} and field = any(${gone}::text[])`)
 }
 
-/** Whom a case is about, as it was said last. */
+/** Stores the people named in the answers in `cases.concerned`, replacing earlier values. */
 export async function setConcerned(
   ctx: Context,
   { secrets }: Pick<Services, 'secrets'>,

@@ -1,4 +1,7 @@
-/** Who is waited for in a case, where and until when: what worklists, 今天 and the walls read. */
+/**
+ * Maintains `cases.turn`. A turn is an assignment: which office or person must act on a case, and by when. Worklists, 今天 and row-level
+ * security read it.
+ */
 import { randomUUID } from 'node:crypto'
 import { findStandIn } from '#modules/directory/agencies'
 import { type Context, opaqueArray, sql } from '#platform'
@@ -7,7 +10,7 @@ import { addDays } from '#rules'
 import { handsIn, handsOf, memberOn, placeFor, recusedIn } from './parties.ts'
 import { type CaseDetail, whoseIn } from '../caseDetail.ts'
 
-/** Until when each side is waited for, as it is reckoned now. */
+/** Recomputes the deadlines of the pending turns, except escalated ones. */
 export function setDues(ctx: Context, { defined, county, id, life }: CaseDetail): Promise<unknown> {
   const sides = [...waitsFor(defined, life).keys()]
   const waits = sides.map((side) => waitOf(defined, life, side))
@@ -27,11 +30,14 @@ interface Turn {
   may: string
   hands: readonly string[]
   raised: boolean
-  /** The agency without staff whose turn this is. */
+  /** The unstaffed agency on whose behalf this turn is handled. */
   standsInFor?: string | undefined
 }
 
-/** Whoever is waited for now, and where. An office that nobody answers for any more keeps the case at whoever is above (timeouts.ts). */
+/**
+ * Computes the turns that should be pending now. A side without a responsible office gets none; its case stays with the superior
+ * (timeouts.ts).
+ */
 async function turnsNow(ctx: Context, whole: CaseDetail): Promise<Turn[]> {
   const turns: Turn[] = []
   for (const [name, steps] of waitsFor(whole.defined, whole.life)) {
@@ -55,8 +61,9 @@ async function turnsNow(ctx: Context, whole: CaseDetail): Promise<Turn[]> {
 }
 
 /**
- * The day on which whoever is waited for is reminded next; null where nobody is, or has been for the last time.
- * @param from the first day that counts @param told the day of the last reminder
+ * Returns the date of the next reminder, or null if there is none.
+ * @param from the earliest date to consider
+ * @param told the date of the previous reminder
  */
 export function remindOn({ defined, life }: Pick<CaseDetail, 'defined' | 'life'>, from: string, told?: string): string | null {
   const { remind } = defined.states[stateOf(life)] ?? {}
@@ -66,7 +73,7 @@ export function remindOn({ defined, life }: Pick<CaseDetail, 'defined' | 'life'>
   return (told === undefined ? days.map((day) => (day < from ? from : day))[0] : days.find((day) => day > told)) ?? null
 }
 
-/** What a side is waited for, since which step, and who stands there: while this stays the same, so does its turn. */
+/** Identifies a side's assignment by its state, starting step and assignee. The turn is kept as long as this key is unchanged. */
 function turnAs({ defined, life, rows }: CaseDetail, side: string): string {
   const { stands, since } = waitOf(defined, life, side)
   const whose = whoseIn(defined).find(([name]) => name === side)?.[1]
@@ -74,7 +81,10 @@ function turnAs({ defined, life, rows }: CaseDetail, side: string): string {
   return JSON.stringify([stands, since, memberOn({ defined, life }, side)?.memberId, recusedIn({ defined, rows }), ...answers])
 }
 
-/** Whoever is waited for has a turn; whoever is waited for no more has had it. @param before the case before the step; absent when it is opened */
+/**
+ * Creates turns for the sides that must act now, and completes the other turns.
+ * @param before the case before the step; absent for a new case
+ */
 export async function setTurns(ctx: Context, whole: CaseDetail, today: string, before?: CaseDetail): Promise<void> {
   const { defined, county, id, life } = whole
   const turns = await turnsNow(ctx, whole)
@@ -106,7 +116,10 @@ export async function setTurns(ctx: Context, whole: CaseDetail, today: string, b
   await ctx.query(sql`update cases.turn set follows = ${follows} where county = ${county} and case_id = ${id} and follows <> (${follows})`)
 }
 
-/** The offices that answer for a matter have changed: whoever answers now has the turn. @returns did any turn go elsewhere? */
+/**
+ * Moves pending turns to the offices that are now responsible.
+ * @returns true if any turn moved
+ */
 export async function followOffices(ctx: Context, { county, id, offices }: CaseDetail): Promise<boolean> {
   const places = [...offices].map(([side, office]) => ({ side, office }))
   const moved = await ctx.query(sql`

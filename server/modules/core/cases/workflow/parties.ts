@@ -1,4 +1,7 @@
-/** Who stands on the sides of a case: offices by what they answer for, organisations by what somebody may do there, and people who asked or were named. */
+/**
+ * Decides who acts for each side of a case (agencies by matter, organisations by permission, applicants and named members), who may read
+ * it, and whom separation of duties bars.
+ */
 import { agenciesAbove, agencyId, findPlaces, type Office } from '#modules/directory/agencies'
 import { holds, isAgency } from '#contract/roles'
 import { listAlternateApprovers } from '#modules/directory/organisations'
@@ -22,15 +25,15 @@ type Defined = Procedure<CompiledCondition>
 export interface Reader {
   /** The sides this reader may act for. */
   sides: readonly string[]
-  /** They asked for it. */
+  /** The reader is the applicant. */
   own: boolean
-  /** They head the office that received it, which keeps its file. */
+  /** The reader heads the receiving office, which keeps the file and may erase it. */
   keeps?: boolean
-  /** They hold its receipt and nothing says who they are: numbers are masked. */
+  /** The reader has only the receipt and is not identified, so personal numbers are masked. */
   bySecret?: true
 }
 
-/** The member who stands on a side because an answer names them. */
+/** Finds the member whom the answers name for this side. */
 export function memberOn(
   { defined, life }: Pick<CaseDetail, 'defined'> & { life: Pick<CaseDetail['life'], 'answers'> },
   name: string,
@@ -43,26 +46,30 @@ export function memberOn(
 const sidesWhere = ({ defined }: Pick<CaseDetail, 'defined'>, stands: (name: string) => boolean): string[] =>
   Object.keys(defined.sides).filter(stands)
 
-/** Whoever asked for it, signed in or by its secret. */
+/** Builds the reader for the applicant, who is signed in or uses the receipt secret. */
 export const asApplicant = (whole: Pick<CaseDetail, 'defined'>): Reader => ({
   own: true,
   sides: sidesWhere(whole, (name) => whole.defined.sides[name] === 'applicant'),
 })
 
-/** The caller as a member of the home branch, whatever post they act in: what is one's own is done from there. */
+/** Switches the caller to their member post at the home branch, if any. Members handle their own cases in that post. */
 export function asMember(caller: Caller): Caller {
   const post = caller.account?.posts.find(({ role }) => role === 'MEMBER') ?? caller.post
   return { ...caller, post }
 }
 
-/** Somebody as a person, in no post: they asked for it, or are named in it. */
+/** Builds the reader for the caller as a private person: the applicant or a named member. */
 export function asOneself({ account }: Context, whole: CaseDetail): Reader {
   const own = whole.applicantId !== null && whole.applicantId === account.personId
   const named = sidesWhere(whole, (name) => account.subjectId !== null && memberOn(whole, name)?.memberId === account.subjectId)
   return { own, sides: [...(own ? asApplicant(whole).sides : []), ...named] }
 }
 
-/** An office, in the post that acts there. @param raised sides that were handed up to it @param counters itself, and those whose successor it is */
+/**
+ * Builds the reader for the caller's post at an office.
+ * @param raised the sides that were escalated to this office
+ * @param counters the ids of this office and of its predecessors
+ */
 export function asOffice(
   { post }: Context,
   whole: CaseDetail,
@@ -75,7 +82,7 @@ export function asOffice(
   const stands = sidesWhere(whole, (name) => {
     const side = defined.sides[name]
     if (isOffice(side)) return (offices.get(name)?.id === node.id || raised.includes(name)) && may(permissionOf(side))
-    // Whoever served somebody at the counter goes on acting for them; a branch acts for members without a phone.
+    // The counter that took the case keeps acting for the applicant. A branch acts for members without a phone.
     if (side === 'applicant') return counters.includes(rows[0]?.nodeId ?? '')
     return side !== 'machine' && organisationId === node.id && may('take:case')
   })
@@ -87,8 +94,9 @@ export function asOffice(
 }
 
 /**
- * May this post read cases of this kind where it has a part in them? Those of a place are for its offices; at an organisation, for whoever stands on a side, and
- * those whom the definition names. What is sealed or voluntary no party superior reads by looking down.
+ * Checks whether the caller's post may read this procedure's cases at a node that takes part in them. Agencies read area cases. At an
+ * organisation, the post needs the permission of a side or of `readers`. A party superior cannot read confidential (`sealed`) or voluntary
+ * cases of lower nodes.
  */
 export const mayRead = ({ post }: Context, defined: Defined, node: Pick<Node, 'id'>): boolean =>
   (post.node.id === node.id || (defined.voluntary !== true && (defined.sealed !== true || isAgency(post.node)))) &&
@@ -100,14 +108,14 @@ export const mayRead = ({ post }: Context, defined: Defined, node: Pick<Node, 'i
           isOffice(side) && ('matter' in side ? isAgency(post.node) : holds(post.role, permissionOf(side), post.node.id === node.id)),
       ))
 
-/** Does any of these answers hold this name, however it is spaced? One letter, or none, is no name. */
+/** Checks whether any text answer contains the name, ignoring everything but letters. A name shorter than two letters never matches. */
 export const namesAnybody = (answers: Answers, name: string): boolean => {
   const plain = (text: string) => text.replaceAll(/[^\p{L}]/gu, '').toLowerCase()
   const letters = plain(name)
   return letters.length > 1 && Object.values(answers).some((answer) => typeof answer === 'string' && plain(answer).includes(letters))
 }
 
-/** Members whom any answer of the case named, also one that a later answer replaced. */
+/** Returns the ids of all members named in any entry, including answers that were later replaced. */
 const everNamed = ({ rows }: Pick<CaseDetail, 'rows'>): string[] =>
   rows.flatMap(({ answers }) =>
     Object.values(answers)
@@ -115,7 +123,7 @@ const everNamed = ({ rows }: Pick<CaseDetail, 'rows'>): string[] =>
       .flatMap((answer) => (isMember(answer) ? [answer.memberId] : [])),
   )
 
-/** Does this step decide on what was asked for, or does that follow by itself when nobody objects? Then nobody takes it whom the case names. */
+/** Checks whether the step decides the case, directly or through a later timeout. People named in the case may not take such a step. */
 export const isDecision = ({ states, steps }: Defined, step: string): boolean => {
   const leadsTo = (name: string) => waysOf(steps[name] ?? { to: [] }, '').flatMap((state) => states[state] ?? [])
   const follows = leadsTo(step).flatMap(({ otherwise }) => list(otherwise ?? []).flatMap(leadsTo))
@@ -125,19 +133,22 @@ export const isDecision = ({ states, steps }: Defined, step: string): boolean =>
   )
 }
 
-/** Accounts that the module of a case keeps out of it, since the opening or a later step. */
+/** Returns the accounts that the procedure's module has excluded from the case, at opening or in a later step. */
 const keptApart = ({ defined, rows }: Pick<CaseDetail, 'defined' | 'rows'>): readonly string[] =>
   rows.flatMap(({ answers }) => (answers[defined.apart ?? ''] as string[] | undefined) ?? [])
 
-/** The member whose personal file it is. */
+/** Returns the id of the member whose personal file this case belongs to, if any. */
 export const filedAbout = ({ defined, rows }: Pick<CaseDetail, 'defined' | 'rows'>): string | undefined =>
   [rows[0]?.answers[defined.fileOf ?? '']].find(isMember)?.memberId
 
-/** Is the caller kept from the case: by its list, or by what its module knows today? */
+/** Checks whether the caller is excluded from the case, by its stored list or by the procedure's `isApart` hook. */
 export const isKeptFrom = async (ctx: Context, whole: CaseDetail): Promise<boolean> =>
   keptApart(whole).includes(ctx.account.id) || ((await consequencesOf(ctx, whole.procedure)?.isApart?.(ctx, whole)) ?? false)
 
-/** Whose own it is: whoever asked for it or is kept apart, and where it is decided whom the case names. */
+/**
+ * Returns the ids of people with a conflict of interest: the applicant, the file's subject, excluded accounts and, for a decision, every
+ * named member.
+ */
 export const ownersOf = (
   { defined, rows, applicantId }: Pick<CaseDetail, 'defined' | 'rows' | 'applicantId'>,
   decides: boolean,
@@ -150,11 +161,11 @@ export const ownersOf = (
     ...(decides ? everNamed({ rows }) : []),
   ].filter((id) => id !== null)
 
-/** Accounts of those who have stood aside. */
+/** Returns the accounts that have recused themselves. */
 export const recusedIn = ({ defined, rows }: Pick<CaseDetail, 'defined' | 'rows'>): string[] =>
   rows.flatMap(({ step, accountId }) => (defined.steps[step]?.recuses === true ? (accountId ?? []) : []))
 
-/** Who may take none of these steps: those whose own it is, who stood aside, and who took an earlier step that is kept apart. */
+/** Returns the ids of people barred from all of these steps, by a conflict of interest, a recusal, or an earlier step in `notWhoDid`. */
 export function handsIn(whole: Pick<CaseDetail, 'defined' | 'rows' | 'applicantId'>, steps: readonly string[]): string[] {
   const { defined, rows } = whole
   const [first = [], ...others] = steps.map((step) => [
@@ -170,8 +181,8 @@ export function handsIn(whole: Pick<CaseDetail, 'defined' | 'rows' | 'applicantI
 export const handsOf = (hands: readonly string[]): Contributors => ({ accounts: hands, subjects: hands })
 
 /**
- * Where this side of an organisation is waited for: there, or at the nearest superior who has somebody for it, if all who may act had a hand in it.
- * @param late its own time has run out, so it is up to a superior
+ * Finds the office to assign this side to: its own, or the nearest superior with an eligible person if all its own staff are barred.
+ * @param late true if the deadline has passed, so only superiors are considered
  */
 export async function placeFor(
   ctx: Context,

@@ -1,7 +1,7 @@
-/** The cases of an agency that is closed are its successor's: those that wait, with the time they had, and those it had a hand in. */
+/** Moves a closed agency's turns to its successor: pending ones, with unchanged deadlines, and completed ones. */
 import { type Context, type Projection, type RawBuilder, sql } from '#platform'
 
-/** @param which SQL: a condition on the closed agency `g` */
+/** @param which SQL condition on the closed agency `g` */
 async function handOver(ctx: Context, which: RawBuilder<unknown>): Promise<void> {
   const closed = await ctx.query(sql<{ id: string; into: string; path: string }>`
     select g.id, s.id as "into", s.path from agencies.agency g join agencies.agency s on s.id = g.successor_id where ${which}`)
@@ -23,10 +23,10 @@ export const followClosings: Projection = {
   name: 'cases.followClosings',
   listens: ['agencies.agency.closed'],
   apply: (ctx, events) => handOver(ctx, sql`g.id = any(${events.map(({ nodeId }) => nodeId)}::uuid[])`),
-  // Turns are corrected in place; reading the same events again changes nothing.
+  // Turns are updated in place, and replaying the events changes nothing.
   async reset() {},
 }
 
-/** What came to an agency in the very moment in which it was closed. */
+/** Moves the turns that were assigned to an agency while it was being closed. */
 export const handOverRest = (ctx: Context): Promise<void> =>
   handOver(ctx, sql`exists (select from cases.turn t where t.node_id = g.id and t.done_on is null)`)

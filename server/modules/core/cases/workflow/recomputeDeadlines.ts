@@ -1,6 +1,6 @@
 /**
- * The calendar of working days may change while cases run: a year is published, a holiday is changed late. The calendar as it now
- * stands counts, for both clocks and every turn; what has happened under the former one stays.
+ * Recomputes deadlines when the working-day calendar changes, such as when a year is published or a holiday is moved. The current calendar
+ * applies to both clocks of a case and to every turn. Steps already taken are not undone.
  */
 import { refreshCalendar } from '#modules/directory/holidays'
 import { addJob, type Job, type Services, sql } from '#platform'
@@ -9,7 +9,7 @@ import { readCaseDetail } from '../caseDetail.ts'
 
 const atOnce = 500
 
-/** Every minute: is it still the calendar by which due days were written down? */
+/** Checks every minute whether the calendar has changed, and if so queues all open cases for recomputation. */
 export const watchCalendar: Job = {
   name: 'cases.watchCalendar',
   cron: '* * * * *',
@@ -24,11 +24,11 @@ export const watchCalendar: Job = {
   },
 }
 
-/** Each case in a transaction of its own, so that one that cannot be read stops none but itself. */
+/** Uses one transaction per case, so that an unreadable case does not block the others. */
 export const reckon = (services: Services): Job => ({
   name: 'cases.reckon',
   async steps(within, payload) {
-    // This may be another process than the one that saw the change.
+    // A different process may have detected the change, so reload the calendar here.
     await within(refreshCalendar)
     for (const id of payload['ids'] as string[]) {
       await within(async (ctx) => {
@@ -39,10 +39,10 @@ export const reckon = (services: Services): Job => ({
         await reckonAgain(ctx, whole)
         const { late } = await ctx.get(isLate)
         if (late === before.late) return
-        // Whoever counts hears of it.
+        // The statistics listen to these events.
         const type = late ? 'cases.promise.passed' : 'cases.promise.postponed'
         ctx.emit({ type, county: whole.county, nodeId: whole.receivedBy, path: '', subjectId: id })
-      }).catch((error: unknown) => services.log.error({ case: id, error }, 'a case was not reckoned by the new calendar'))
+      }).catch((error: unknown) => services.log.error({ case: id, error }, 'failed to recompute case deadlines for the new calendar'))
     }
   },
 })

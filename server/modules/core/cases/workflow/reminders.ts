@@ -1,4 +1,4 @@
-/** Whoever is waited for hears of it again before the time runs out, as often as the rules of the procedure say. */
+/** Reminds assigned members before a deadline, on the days that the procedure's rule sets. */
 import { accountsOf, type Context, type Job, mayDisturb, type Notice, notify, type Services, sql } from '#platform'
 import { calledIn, dueHere, sourceOf, stateOf } from '#procedures'
 import { dayOf, daysFrom } from '#rules'
@@ -9,12 +9,16 @@ const atOnce = 200
 
 export const remind = (services: Services): Job => ({
   name: 'cases.remind',
-  // 09:20 and 14:20 in Asia/Shanghai; the second time for a machine that slept through the first.
+  // 09:20 and 14:20 in Asia/Shanghai. The second run covers a server that missed the first.
   cron: '20 1,6 * * *',
   work: (ctx) => remindMembers(ctx, services),
 })
 
-/** Members who have to act, by day only, each once at each distance. Offices find what is due first on top of their list. @returns `'again'` while there may be more today */
+/**
+ * Sends the due reminders to members, in daytime only and once per reminder date. Offices get none, because their worklist is sorted by
+ * deadline.
+ * @returns `'again'` if there may be another batch
+ */
 export async function remindMembers(ctx: Context, services: Pick<Services, 'secrets'>): Promise<void | 'again'> {
   if (!mayDisturb(ctx.now)) return
   const today = dayOf(ctx.now)

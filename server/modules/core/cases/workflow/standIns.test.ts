@@ -63,7 +63,7 @@ test('only the served area has agencies', async () => {
   })
 })
 
-test('with no staff anywhere a case waits with a task, then follows the staff from office to office until it is decided', async () => {
+test('with no staff anywhere a case waits and administrators get a task, then it moves to staffed offices until decided', async () => {
   const { id, notice } = await resident.call(openMyCase, application())
   const centre = `${township.name}便民服务中心`
   expect(notice?.zh).toContain(`${centre}暂无可办理的工作人员`)
@@ -121,7 +121,7 @@ test('a complaint about an official never goes to a stand-in, and one about the 
   expect(refusal.detail).toContain('12388')
 })
 
-test('the county government answers for the missing prefecture, but does not decide its items', async () => {
+test('the county government substitutes for the missing prefecture, but does not decide prefecture items', async () => {
   expect((await resident.refusal(openMyCase, application({ procedure: 'service.city-proof' }))).detail).toContain('由上级部门审批')
   const [above] = await testApp.inside((ctx) => officesFor(ctx, village.code, [{ matter: 'ANY', level: 'PREFECTURE' }]))
   expect(above?.name).toBe('长沙县人民政府')
@@ -160,7 +160,7 @@ test('reports and applications from outside the served area are refused with the
   }
 })
 
-test('outside Yunnan an item that rests on its regulations is suspended and does not cite them', async () => {
+test('outside Yunnan, an item based on Yunnan regulations is suspended and does not cite them', async () => {
   const guide = () => testApp.stranger.call(getItem, { params: { code: 'service.old-age-allowance' } })
   await expect.poll(async () => (await guide()).status, { timeout: 30_000 }).toBe('SUSPENDED')
   expect(JSON.stringify(await guide())).not.toContain('云南')

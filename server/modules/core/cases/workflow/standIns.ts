@@ -3,7 +3,10 @@ import { isStaffed, type Office, receiverOf } from '#modules/directory/agencies'
 import { isTopAdministrator } from '#modules/directory/organisations'
 import { type Context, type Job, sql, type Task } from '#platform'
 
-/** SQL: `from` and `where` for the open turns `t` that no post at their agency `g` can take, unless another office has the same side in hand. */
+/**
+ * SQL: `from` and `where` for the open turns `t` that no post at their agency `g` can take, unless another office is handling the same
+ * side.
+ */
 const stranded = sql`
   from agencies.agency g join cases.turn t on t.node_id = g.id and t.done_on is null
   where not ${isStaffed(sql`g.id`, sql`'decide:case'`)} and not ${isStaffed(sql`g.id`, sql`t.may`)}
@@ -82,5 +85,5 @@ export async function staffingTasks(ctx: Context): Promise<Task[]> {
   ]
 }
 
-/** SQL: the ids of the agencies at which cases wait that no post can take. */
+/** SQL: the ids of the agencies with pending cases that none of their staff can handle. */
 export const agenciesWithStranded = sql`select g.id ${stranded}`

@@ -5,27 +5,36 @@ import type { EntryRow, CaseDetail } from '../caseDetail.ts'
 
 interface Opened {
   defined: CaseDetail['defined']
-  /** Whose it is, if an organisation's. */
+  /** The organisation that owns the case, if any. */
   organisation: Node | null
-  /** The place it concerns, if it is no organisation's. */
+  /** The case's area, if no organisation owns it. */
   areaCode: string | undefined
-  /** An office wrote it down, and did not only receive it. */
+  /** True if an office entered the case, false if the applicant submitted it. */
   atOffice: boolean
   on: string
 }
 
 export interface StepHooks {
-  /** False where `opens` would refuse this place whatever it answers. */
+  /** Returns false if the opening hook would reject this node regardless of the answers. */
   isOffered?(ctx: Context, at: Node): Promise<boolean>
-  /** Before a case is opened: the answers that are `brought` to its first form. */
+  /** Runs before a case is opened. Returns the server-filled (`brought`) answers of the opening form. */
   opens?(ctx: Context, services: Services, at: Opened, said: Answers): Promise<Answers>
-  /** True for a caller who must be kept from the case, though its list of those apart was made before they came. */
+  /** Returns true if the caller must be excluded from the case, even though the stored exclusion list predates their post. */
   isApart?(ctx: Context, whole: CaseDetail): Promise<boolean>
-  /** Before a step: the answers that are `brought` to its form. @param said what was answered to the others */
+  /**
+   * Runs before a step. Returns the server-filled (`brought`) answers of its form.
+   * @param said the answers to the other fields
+   */
   brings(ctx: Context, whole: CaseDetail, step: string, said: Answers, services: Services): Promise<Answers>
-  /** After steps were written down. @param added those that are new; none when the case has just been opened */
+  /**
+   * Runs after steps are stored.
+   * @param added the new entries, not including the opening
+   */
   moved(ctx: Context, services: Services, whole: CaseDetail, added: readonly EntryRow[]): Promise<void>
-  /** An office reads the case, or takes its paper of this title away. @returns what stands at the foot of each page, by which this copy is known */
+  /**
+   * Runs when an office reads the case, or downloads the PDF titled `paper`.
+   * @returns the page footer that identifies this copy
+   */
   seen?(ctx: Context, services: Services, whole: CaseDetail, paper?: string): Promise<string>
   erased(ctx: Context, whole: Pick<CaseDetail, 'county' | 'id'>, keys: Pick<Services, 'secrets'>): Promise<void>
 }

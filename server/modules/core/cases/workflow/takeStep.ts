@@ -1,4 +1,4 @@
-/** A case as an office finds it, and a step with everything that is checked before it. */
+/** Loads a case for an office with access checks, and validates a user's step before applying it. */
 import { isDeepStrictEqual } from 'node:util'
 import { andSucceeded, findPlaces, isStaffed } from '#modules/directory/agencies'
 import type { takeStep } from '#contract/core/cases'
@@ -17,7 +17,10 @@ import { readCaseDetail, type CaseDetail } from '../caseDetail.ts'
 type Keys = Pick<Services, 'secrets'>
 type Step = BodyOf<typeof takeStep>
 
-/** A case in which this office has or had a turn, and the sides it stands on now. @throws DomainError NOT_FOUND */
+/**
+ * Loads a case in which this office has or had a turn, with the sides that it may act for now.
+ * @throws DomainError NOT_FOUND
+ */
 export async function readAt(
   ctx: Context,
   services: Keys,
@@ -40,19 +43,25 @@ export async function readAt(
   return { whole: asReadBy(whole, reader, ctx.account.name), reader }
 }
 
-/** However somebody comes to a sealed case: if it names them, they read it only once a colleague has cleared it. */
+/**
+ * Checks whether a confidential (`sealed`) case mentions this name. That user cannot read the case by any route until a colleague clears
+ * it.
+ */
 export function isAccused({ defined, rows: [opening, ...later] }: CaseDetail, name: string): boolean {
   if (defined.sealed !== true || later.some(({ step }) => step === defined.clearedBy)) return false
   return namesAnybody(typed(defined, defined.opens.form, opening?.answers ?? {}), name)
 }
 
-/** Without what the platform brought or offered: a village may be called as somebody is. */
+/**
+ * Keeps only the text that the user typed. Server-filled and selected values are dropped, because a village can have the same name as a
+ * person.
+ */
 const typed = ({ forms }: CaseDetail['defined'], form: string | undefined, answers: Answers): Answers =>
   Object.fromEntries(
     Object.entries(answers).filter(([key]) => forms[form ?? '']?.[key]?.type === 'text' && !forms[form ?? '']?.[key]?.brought),
   )
 
-/** What somebody who stays unknown says after the opening is for the offices that have the case: not for those that had it or only look on, nor for whom it names. */
+/** Hides an anonymous reporter's later messages from offices that do not currently handle the case, and from a user whom they mention. */
 export function asReadBy(whole: CaseDetail, { sides }: Pick<Reader, 'sides'>, name = ''): CaseDetail {
   const { defined, rows } = whole
   if (defined.sealed !== true) return whole
@@ -61,7 +70,10 @@ export function asReadBy(whole: CaseDetail, { sides }: Pick<Reader, 'sides'>, na
   return { ...whole, rows: rows.map((row, n) => (n > 0 && isKept(row) ? { ...row, answers: {} } : row)) }
 }
 
-/** @param node the office that acts; null: the applicant */
+/**
+ * Validates and applies a user's step. Repeating an entry id is idempotent.
+ * @param node the acting office, or null for the applicant
+ */
 export async function take(
   ctx: Context,
   services: Services,
@@ -81,13 +93,14 @@ export async function take(
   const sides = list(defined?.by ?? []).filter((side) => reader.sides.includes(side))
   const today = dayOf(ctx.now)
   const able = sides.filter((side) => refusalOf(whole.defined, whole.life, { step, side, who: '', on: today }) === undefined)
-  // Whoever stands on two sides speaks first for the one that has not spoken.
+  // A user on two sides acts first for the side that has not taken this step yet.
   const side = able.find((one) => !whole.rows.some((row) => row.step === step && row.side === one)) ?? able[0] ?? sides[0] ?? ''
   await refuse(ctx, whole, { step, side })
-  // What somebody has not seen they have not judged; whoever asks only adds to their own case, and departments judge side by side.
+  // An office must have seen all entries, except other departments' parallel steps. Applicants only add to their own case, and are not
+  // checked.
   const isBeside = (row: CaseDetail['rows'][number]) =>
     row.side !== side && (row.step === step || (defined?.each === true && list(defined.by).includes(row.side)))
-  // Nor does news that the machine passes on change what a worker did out of range.
+  // Automatic entries that keep the state do not invalidate a step that a worker took offline.
   const isNews = (row: CaseDetail['rows'][number]) =>
     whole.defined.sides[row.side] === 'machine' && whole.defined.steps[row.step]?.to === 'same'
   if (node !== null && !whole.rows.slice(seen).every((row) => isBeside(row) || isNews(row))) throw new DomainError('STALE_VERSION')
@@ -102,7 +115,7 @@ export async function take(
   return move(ctx, services, whole, { entryId, step, side, nodeId: node?.id ?? null, answers })
 }
 
-/** An office may read a case from now on, though it has nothing to do in it. */
+/** Gives an office read access to a case in which it has no task. */
 export const letLook = (
   ctx: Context,
   { county, id }: Pick<CaseDetail, 'county' | 'id'>,
@@ -113,6 +126,6 @@ export const letLook = (
     select ${county}, ${idOf(hashOf([id, node.id]))}, ${id}, '', ${node.id}, ${node.path}, platform.today(), platform.today()
     where not exists (select from cases.turn where county = ${county} and case_id = ${id} and node_id = ${node.id}) on conflict do nothing`)
 
-/** Ends that for all of them. */
+/** Revokes all access to this case that `letLook` granted. */
 export const stopLooking = (ctx: Context, { county, id }: Pick<CaseDetail, 'county' | 'id'>): Promise<unknown> =>
   ctx.query(sql`delete from cases.turn where county = ${county} and case_id = ${id} and side = ''`)

@@ -1,4 +1,4 @@
-/** What happens when time runs out: the machine takes its step, or whoever stands one level above gets the task. */
+/** Handles missed deadlines: takes the automatic step, or escalates the task one level up. */
 import { randomUUID } from 'node:crypto'
 import { findPlaces, findStandIn, type Office } from '#modules/directory/agencies'
 import type { OpenWork } from '#modules/directory/organisations'
@@ -13,7 +13,7 @@ import { readCaseDetail, type CaseDetail } from '../caseDetail.ts'
 
 const atOnce = 100
 
-/** Every night at 00:10, Asia/Shanghai; each case in a transaction of its own, so that one that cannot be read stops none but itself. */
+/** Runs at 00:10 in Asia/Shanghai. Uses one transaction per case, so that an unreadable case does not block the others. */
 export const keepTime = (services: Services): Job => ({
   name: 'cases.keepTime',
   cron: '10 16 * * *',
@@ -22,7 +22,7 @@ export const keepTime = (services: Services): Job => ({
     const due = await within((ctx) => lookAt(ctx, sql`look_on <= ${dayOf(ctx.now)} order by look_on`))
     for (const one of due) {
       await within((ctx) => look(ctx, services, one)).catch(async (error: unknown) => {
-        services.log.error({ case: one.id, error }, 'a case could not be looked at; it is tried again tomorrow')
+        services.log.error({ case: one.id, error }, 'failed to process case timeout; retrying tomorrow')
         await within((ctx) =>
           ctx.query(sql`update cases.case set look_on = ${addDays(dayOf(ctx.now), 1)} where county = ${one.county} and id = ${one.id}`),
         )
@@ -41,7 +41,7 @@ interface Found {
 const lookAt = (ctx: Context, which: RawBuilder<unknown>) =>
   ctx.query(sql<Found>`select county, id from cases.case where closed_on is null and ${which} limit ${atOnce}`)
 
-/** Every minute: where minutes were given, whoever stands above hears of it at once, and it counts as late. */
+/** Runs every minute. Escalates cases that missed a deadline measured in minutes, and marks them late. */
 export const keepMinutes = (services: Services): Job => ({
   name: 'cases.keepMinutes',
   cron: '* * * * *',
@@ -52,13 +52,13 @@ export const keepMinutes = (services: Services): Job => ({
         update cases.case set due_at = (select min(due_at) from cases.turn where county = ${county} and case_id = ${id} and done_on is null and due_at > ${ctx.now})
         where county = ${county} and id = ${id} and due_at <= ${ctx.now} returning id`
       await within(async (ctx) => {
-        // Whoever answers in this very minute is not told on.
+        // Lock the case and check again, so that an office that has just acted is not escalated.
         const whole = await readCaseDetail(ctx, services, sql`k.county = ${county} and k.id = ${id}`, true)
         if ((await ctx.query(passed(ctx))).length === 0) return
         await raise(ctx, whole, await justLate(ctx, whole))
         if (clocksOf(whole.defined, whole.life).length === 0) await mark(ctx, [whole], sql`closed_on is null and not late`)
       }).catch(async (error: unknown) => {
-        services.log.error({ case: id, error }, 'whoever stands above a case was not told in time; it is left to the night')
+        services.log.error({ case: id, error }, 'failed to escalate case; leaving it to the nightly job')
         await within((ctx) => ctx.query(passed(ctx)))
       })
     }
@@ -66,14 +66,14 @@ export const keepMinutes = (services: Services): Job => ({
   },
 })
 
-/** Sides whose minutes have run out, and of which nobody above has heard: they have one turn only. */
+/** Lists the sides that missed a deadline in minutes and are not yet escalated, which means they have only one turn. */
 async function justLate(ctx: Context, { county, id }: CaseDetail): Promise<string[]> {
   const late = await ctx.query(sql<{ side: string }>`
     select side from cases.turn where county = ${county} and case_id = ${id} and done_on is null group by side having count(*) = 1 and min(due_at) <= ${ctx.now}`)
   return late.map(({ side }) => side)
 }
 
-/** What follows from the time, or from offices that have changed. */
+/** Handles a missed deadline or a change of responsible office in one case. */
 async function look(ctx: Context, services: Services, { county, id }: Found): Promise<void> {
   const whole = await readCaseDetail(ctx, services, sql`k.county = ${county} and k.id = ${id}`, true)
   const today = dayOf(ctx.now)
@@ -82,7 +82,7 @@ async function look(ctx: Context, services: Services, { county, id }: Found): Pr
     side,
     day: waitOf(whole.defined, whole.life, side).due?.day ?? '',
   }))
-  /** It is looked at again tomorrow while it rises, else when the next time has run out. */
+  /** Escalates the sides. Schedules the next check for tomorrow if any was escalated, or else for the day after the next deadline. */
   const rise = async (late: typeof waits) => {
     const sides = late.map(({ side }) => side)
     const [next] = (await raise(ctx, whole, sides)) ? [today] : waits.flatMap(({ day }) => (day < today ? [] : [day])).toSorted()
@@ -98,7 +98,7 @@ async function look(ctx: Context, services: Services, { county, id }: Found): Pr
   } else await rise(waits.filter(({ day }) => day < today))
 }
 
-/** What waits at an organisation that is to end. */
+/** Describes the cases pending at an organisation that is about to be dissolved. */
 export async function openAt(ctx: Context, { id }: { id: string }): Promise<OpenWork> {
   const { count } = await ctx.get(sql<{ count: number }>`
     select count(distinct case_id)::int as count from cases.turn where node_id = ${id} and done_on is null`)
@@ -106,7 +106,7 @@ export async function openAt(ctx: Context, { id }: { id: string }): Promise<Open
   return { effects: count === 0 ? [] : [effect], blockers: [] }
 }
 
-/** Does it wait at an organisation that has ended? */
+/** Checks whether the case is pending at a dissolved organisation. */
 async function waitsWhereNobodyIs(ctx: Context, { county, id }: CaseDetail): Promise<boolean> {
   const turns = await ctx.query(sql<{ nodeId: string }>`
     select node_id from cases.turn where county = ${county} and case_id = ${id} and done_on is null and not raised and node_id is not null`)
@@ -117,7 +117,10 @@ async function waitsWhereNobodyIs(ctx: Context, { county, id }: CaseDetail): Pro
   return places.some(({ ended }) => ended)
 }
 
-/** What is not done on the day for which it was promised is late from the next day on, and whoever counts hears of it. @returns those that have become it */
+/**
+ * Marks a batch of cases as late from the day after their due date, and emits events for the statistics.
+ * @returns the cases in the batch
+ */
 async function markLate(ctx: Context): Promise<unknown[]> {
   const passed = sql`closed_on is null and not late and due_on < ${dayOf(ctx.now)}`
   const some = await ctx.query(sql<Found>`select county, id from cases.case where ${passed} limit ${atOnce}`)
@@ -135,9 +138,9 @@ async function mark(ctx: Context, some: readonly Found[], passed: RawBuilder<unk
 }
 
 /**
- * Each office that let its time pass keeps its turn, and the one above it has it too; tomorrow, if nothing happens, the next. What a member has not done
- * comes to their organisation, and what an organisation has not done to its superior; there it stays.
- * @returns did anything rise?
+ * Escalates overdue sides. The overdue office keeps its turn and its superior gets one too, one more level each day. A member's task goes
+ * to their organisation, and an organisation's to its superior; these are escalated only once.
+ * @returns true if any side was escalated
  */
 async function raise(ctx: Context, whole: CaseDetail, sides: readonly string[]): Promise<boolean> {
   const { county, id, defined, life } = whole
@@ -158,7 +161,7 @@ async function raise(ctx: Context, whole: CaseDetail, sides: readonly string[]):
   return isRaised
 }
 
-/** Who has it next, when nobody on this side has acted in time. */
+/** Finds the office that an overdue side is escalated to. */
 async function aboveOf(ctx: Context, whole: CaseDetail, name: string, steps: readonly string[]): Promise<Office | undefined> {
   const { county, id, defined, offices, organisationId } = whole
   const side = defined.sides[name]

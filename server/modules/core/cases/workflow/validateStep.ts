@@ -1,4 +1,4 @@
-/** What stands in the way of a step: its answers, the state of the case, or the person who takes it. */
+/** Validates a step: its answers, the state of the case, and the user who takes it. */
 import { agenciesAbove } from '#modules/directory/agencies'
 import { another } from '#modules/directory/organisations'
 import { nameDots } from '#modules/directory/members'
@@ -25,8 +25,11 @@ import { type EntryRow, lifeOf, type CaseDetail } from '../caseDetail.ts'
 import type { Taken } from './applyStep.ts'
 
 /**
- * @param side who answers @param today absent where only the shape of the answers counts @param before what was answered to earlier forms
- * @throws DomainError INVALID with the question that is answered wrongly
+ * Validates the answers to a form.
+ * @param side the side that answers
+ * @param today omit to check only the structure of the answers
+ * @param before the answers to earlier forms
+ * @throws DomainError INVALID naming the invalid field
  */
 export function refuseAmiss(
   defined: Procedure<CompiledCondition>,
@@ -40,14 +43,14 @@ export function refuseAmiss(
   if (fault !== undefined) throw validationError('INVALID', `body.answers.${fault.key}`, fault.sentence.zh, fault.sentence.en)
 }
 
-/** What only a clerk is asked, nobody says of their own case. @throws DomainError INVALID */
+/** @throws DomainError INVALID if the answers include a field that only a counter clerk may fill in */
 export function refuseAwayFromCounter(form: Form<CompiledCondition>, answers: Answers): void {
   const key = Object.keys(given(form, answers)).find((one) => form[one]?.atCounter === true)
   if (key !== undefined)
     throw validationError('INVALID', `body.answers.${key}`, '这一项只在窗口填写，请去掉。', 'Only a counter answers this; leave it out.')
 }
 
-/** A day that lies further from today than its rule allows. It is judged here, since phones do not carry the rules. */
+/** Finds a date that is further from today than its rule allows. Checked on the server, because clients do not have the rules. */
 function tooFar(form: Form<CompiledCondition>, answers: Answers, today: string | undefined): ReturnType<typeof findViolation> {
   for (const [key, { within }] of askedIn(form, answers)) {
     const day = answers[key]
@@ -61,7 +64,7 @@ function tooFar(form: Form<CompiledCondition>, answers: Answers, today: string |
   return undefined
 }
 
-/** Whoever took these steps as the same person as the caller counts as the caller (guards.ts). */
+/** Attributes to the caller the entries made by other accounts of the same person (guards.ts). */
 async function asOnePerson(ctx: Context, rows: readonly EntryRow[]): Promise<EntryRow[]> {
   const { id } = ctx.account
   const others = [...new Set(rows.flatMap(({ accountId }) => (accountId === null || accountId === id ? [] : [accountId])))]
@@ -73,12 +76,12 @@ async function asOnePerson(ctx: Context, rows: readonly EntryRow[]): Promise<Ent
   return rows.map((row) => (same.some((one) => one.id === row.accountId) ? { ...row, accountId: id } : row))
 }
 
-/** What may stand in a name and changes nobody. */
+/** Characters that are ignored when comparing names. */
 const beside = ` \t\u3000\u00a0。-_,，、${nameDots}`
 
 /**
- * Nobody handles what they asked for, nor what is about them by their number. Where something is decided the same name is enough: a number that somebody only
- * claimed says nothing.
+ * Checks that the caller is neither the applicant nor, by identity number, a subject of the case. For a decision a matching name is enough,
+ * because the caller's identity number may be unverified.
  * @throws DomainError SAME_PERSON
  */
 export async function refuseOwn(
@@ -87,7 +90,7 @@ export async function refuseOwn(
   decides: boolean,
   act: Pick<Taken, 'step' | 'side'> = { step: '', side: '' },
 ): Promise<void> {
-  // What it is about may be somebody's own as well: an objection to them, a place that was given to them.
+  // Also check the related cases, such as the caller's own application that an objection is about.
   const about = [whole.id, ...chosenIn(whole.life.answers).map(([, { entryId }]) => entryId)]
   const { personId, subjectId, name } = ctx.account
   const isNamed = sql`(c.member_id = ${subjectId} or ((c.member_id is null or ${subjectId}::uuid is null) and translate(c.name, ${beside}, '') = translate(${name}, ${beside}, '')))`
@@ -103,7 +106,7 @@ export async function refuseOwn(
     })
 }
 
-/** The refusal, with who may do it instead where that is known. */
+/** Builds a SAME_PERSON error that names the users who may act instead, if known. */
 async function samePerson(
   ctx: Context,
   whole: CaseDetail,
@@ -118,7 +121,10 @@ async function samePerson(
   return new DomainError('SAME_PERSON', { sentence: { zh: `${why.zh}${others?.zh ?? ''}`, en: `${why.en} ${others?.en ?? ''}`.trim() } })
 }
 
-/** @throws DomainError WRONG_STATE, SAME_PERSON with what stands in the way */
+/**
+ * Checks that the caller may take this step now.
+ * @throws DomainError WRONG_STATE or SAME_PERSON with the reason, ENDED if the case was erased
+ */
 export async function refuse(ctx: Context, whole: CaseDetail, { step, side }: Pick<Taken, 'step' | 'side'>): Promise<void> {
   if (whole.keySealed === null) throw new DomainError('ENDED')
   const { each, notWhoDid, unless, recuses } = whole.defined.steps[step] ?? {}
@@ -134,7 +140,7 @@ export async function refuse(ctx: Context, whole: CaseDetail, { step, side }: Pi
   throw bySomebodyElse ? await samePerson(ctx, whole, { step, side }, sentence) : new DomainError('WRONG_STATE', { sentence })
 }
 
-/** @throws DomainError WRONG_STATE */
+/** @throws DomainError WRONG_STATE if an open case of the given procedure refers to this case */
 async function refuseWhileOpen(ctx: Context, { id }: CaseDetail, procedure: string): Promise<void> {
   const others = await ctx.query(sql`select from cases.case where about_id = ${id} and procedure = ${procedure} and closed_on is null`)
   const { zh, en } = findProcedure(procedure)?.words ?? { zh: '', en: '' }

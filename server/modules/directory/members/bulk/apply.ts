@@ -1,4 +1,7 @@
-/** Carries out the plans of a roster import, set-based, with the affiliations, ledger rows, tallies, events and audit rows of `write`. */
+/**
+ * Applies the plans of a roster import with set-based SQL. Writes the same affiliations, ledger rows, tallies, events and audit rows as
+ * `write`.
+ */
 import { spellPerson } from '#modules/directory/areas'
 import { type Context, hashOf, insert, relation, type Secrets, type Services, sql } from '#platform'
 import { dayOf, maskPhone } from '#rules'
@@ -20,7 +23,7 @@ export interface MemberUndo {
 
 type Place = Pick<StoredMember, 'id' | 'county' | 'organisationId' | 'path'>
 
-/** Stored as `content_hash`. Every other change of a record replaces it, so it tells undo that the record is as the import left it. */
+/** A marker stored as `content_hash`. Any later change replaces it, so undo can detect whether the record has changed since the import. */
 export const stampOf = (importId: string, memberId: string): string => hashOf([importId, memberId]).toString('hex')
 
 export function record(ctx: Context, type: string, operation: string, { id, county, organisationId, path }: Place): void {
@@ -29,8 +32,8 @@ export function record(ctx: Context, type: string, operation: string, { id, coun
 }
 
 /**
- * Imported members are an opening balance: they belong to their branch since the last day of last year, so that this year's statistics
- * begin with them. Nobody belongs before joining, and a day that the roster states is kept.
+ * Imported members are an opening balance: their affiliation starts on the last day of last year, so this year's statistics begin with
+ * them. A later joining date, or a day stated in the roster, is used instead.
  */
 async function addMembers(ctx: Context, secrets: Secrets, importId: string, plans: readonly Extract<Plan, { outcome: 'added' }>[]) {
   if (plans.length === 0) return
@@ -62,7 +65,7 @@ async function addMembers(ctx: Context, secrets: Secrets, importId: string, plan
       rows.map(({ member }) => member),
     ),
   )
-  // A branch's file begins with its first affiliation that is not `said` (members.roster). An older one must not move that day.
+  // A branch's records start at its first affiliation with `said` false (see members.roster). An older imported row must not move that day.
   await ctx.query(sql`
     insert into members.affiliation (county, member_id, organisation_id, valid_from, said)
     select n.county, n.member_id, n.organisation_id, n.valid_from, n.said or coalesce((
@@ -80,7 +83,7 @@ async function addMembers(ctx: Context, secrets: Secrets, importId: string, plan
   for (const { member } of rows) record(ctx, 'registered', 'members.putMember', member)
 }
 
-/** Writes the plain fields of stored members. No tally counts them. */
+/** Updates the personal details of stored members. These fields affect no tally. */
 export async function updateMembers(ctx: Context, secrets: Secrets, members: readonly (Place & Snapshot)[]): Promise<void> {
   if (members.length === 0) return
   const rows = members.map(({ phone, contentHash, ...member }) => ({

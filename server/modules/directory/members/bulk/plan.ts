@@ -1,4 +1,4 @@
-/** What each row of a roster does to the members: the rules of `write`, and what a sheet may change. Writes no member. */
+/** Plans what each roster row would do, using the rules of `write` and the limits on what an import may change. Writes no members. */
 import { randomUUID } from 'node:crypto'
 import type { RowProblem } from '#contract/administration/imports'
 import { type MemberDate, memberDates, MemberInput, standingItems } from '#contract/directory/members'
@@ -12,16 +12,18 @@ import { listMonthOnly, type MonthOnly, toMonthOnly } from '../monthOnly.ts'
 import { holdsMembers, holdsNone } from '../write.ts'
 import { findRegisteredElsewhere, listCandidates, listUsedPhones, type MemberFields, type StoredMember } from './stored.ts'
 
-/** What a row says. A date is YYYY-MM-DD or YYYY-MM; an absent, null or empty value says nothing. Numbers may be masked as in an export. */
+/**
+ * The values of one row. A date is YYYY-MM-DD or YYYY-MM. Absent, null and empty values are ignored. Numbers may be masked as in an export.
+ */
 export type RosterValues = Pick<MemberFields, 'name' | 'identityNumber'> & {
   [Field in Exclude<keyof MemberFields, 'groupId'>]?: MemberFields[Field] | null | undefined
 }
 
 export interface RosterEntry {
   values: RosterValues
-  /** The branch that the row names; otherwise why there is none, which matters only for a new member; null when it names none. */
+  /** The row's branch; or the reason it was not found, which is an error only for a new member; or null if the row names none. */
   branch: Node | RowProblem | null
-  /** Values for a new member where the row says nothing. */
+  /** Defaults for a new member's missing values. */
   defaults?: Partial<RosterValues>
 }
 
@@ -97,7 +99,7 @@ function planAddition({ values, branch, defaults = {} }: RosterEntry, today: str
 
 const comparable = (text: string): string => text.normalize('NFKC').replaceAll(/\s/g, '')
 
-/** A month agrees with every day in it, so a roster that knows less does not erase the day. */
+/** A month matches every day in it, so a less precise roster does not erase a stored day. */
 function differs(stored: StoredMember, field: Exclude<keyof RosterValues, 'branchSince'>, value: string): boolean {
   const current = stored[field] ?? ''
   if (isDate(field))
@@ -140,7 +142,7 @@ function planChange({ values, branch }: RosterEntry, stored: StoredMember, isSea
         'The member is registered in another branch. An import moves nobody; use a transfer.',
       ),
     )
-  // Name and number decide who signs in as a member with a seat, and the number who owns an account.
+  // Name and phone number decide who can sign in as a committee member, and the phone number decides who owns an account.
   const opensSeat = isSeated && !stored.hasAccount
   const isProtected = (field: string) => (field === 'name' && opensSeat) || (field === 'phone' && (opensSeat || stored.signsInWithPhone))
   const changes: Record<string, string> = {}
@@ -163,7 +165,9 @@ function planChange({ values, branch }: RosterEntry, stored: StoredMember, isSea
   return { outcome: Object.keys(changes).length > 0 ? 'changed' : 'unchanged', stored, changes, monthOnly, problems }
 }
 
-/** The member whom a masked number and a name mean. Namesakes may share a mask: the birthday tells them apart, or else the day of joining. */
+/**
+ * Finds a member by name and masked identity number. Namesakes with the same mask are distinguished by birthday, or else by joining date.
+ */
 function findByMask(namesakes: readonly StoredMember[], values: RosterValues): StoredMember | undefined {
   const masked = namesakes.filter(({ identityNumber }) => maskIdentity(identityNumber) === values.identityNumber)
   const dates = (['bornOn', 'joinedOn'] as const).filter((field) => values[field])
@@ -172,7 +176,7 @@ function findByMask(namesakes: readonly StoredMember[], values: RosterValues): S
   return tries.find(({ length }) => length === 1)?.[0]
 }
 
-/** Ids of those who have a seat in their branch or above it. */
+/** Returns the member IDs of all committee members of these members' branches and their ancestors. */
 async function listSeated(ctx: Context, members: readonly StoredMember[]): Promise<Set<string>> {
   if (members.length === 0) return new Set()
   const superiors = await superiorsOf(ctx, [...new Set(members.map(({ path }) => path))])
@@ -181,8 +185,9 @@ async function listSeated(ctx: Context, members: readonly StoredMember[]): Promi
 }
 
 /**
- * @param node the import reaches the members at and below it
- * @param forUpdate lock what the plans rest on, because they are about to be carried out */
+ * @param node the import covers the members at and below this node
+ * @param forUpdate lock the rows that the plans depend on, because the plans will be applied next
+ */
 export async function planImport(
   ctx: Context,
   { secrets }: Services,

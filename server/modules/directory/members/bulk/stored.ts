@@ -1,4 +1,4 @@
-/** The stored members that the rows of a roster may mean. */
+/** Finds the stored members that may match the rows of a roster. */
 import type { z } from 'zod'
 import type { MemberInput } from '#contract/directory/members'
 import { holds } from '#contract/roles'
@@ -23,8 +23,8 @@ export interface StoredMember extends Omit<MemberFields, 'branchSince'> {
 }
 
 /**
- * Members in the caller's scope who have one of these identity numbers, or one of these names with its birthday or masked number.
- * @param forUpdate also lock the numbers, as `refuseTaken` does, so that nobody registers one of them meanwhile
+ * Lists members in the caller's scope who match by identity number, or by name plus birthday or masked number.
+ * @param forUpdate also lock the numbers, as `refuseTaken` does, so that none can be registered concurrently
  */
 export async function listCandidates(
   ctx: Context,
@@ -38,7 +38,7 @@ export async function listCandidates(
     await ctx.query(sql`select count(pg_advisory_xact_lock(hashtextextended(key, 0))) from unnest(${keys}::text[]) key`)
   }
   const masks = rows.map(({ identityNumber }) => (identityNumber.includes('*') ? identityNumber : null))
-  // The lateral subqueries keep to the indexes while the statistics still describe an empty table.
+  // The lateral subqueries force index use even while the planner's statistics still describe an empty table.
   const stored = await ctx.query(sql<
     Omit<StoredMember, 'identityNumber' | 'phone'> & { identitySealed: Buffer; phoneSealed: Buffer | null }
   >`
@@ -63,7 +63,7 @@ export async function listCandidates(
   }))
 }
 
-/** The mobile numbers among these that a member in the caller's scope has. */
+/** Returns the given mobile numbers that a member in the caller's scope already uses. */
 export async function listUsedPhones(ctx: Context, secrets: Secrets, phones: readonly string[]): Promise<Set<string>> {
   const used = await ctx.query(sql<{ phoneSealed: Buffer }>`
     select m.phone_sealed from unnest(${phones.flatMap((phone) => secrets.lookups('phone', phone))}::bytea[]) hash,
@@ -84,9 +84,9 @@ const isWithinLimit = (counting: Promise<void>): Promise<boolean> =>
   )
 
 /**
- * Which of these identity numbers are registered outside the caller's scope. A hit tells that somebody is a member, so each is audited and
- * counted once a day: 10 for a branch, as on its form, and 200 for a committee.
- * @returns undefined beyond that limit, where neither hits nor misses are told
+ * Returns the identity numbers that are registered outside the caller's scope. A hit reveals that a person is a member, so each is audited
+ * and counted once a day. The daily limit is 10 for a branch, as on the member form, and 200 for a committee.
+ * @returns undefined over the limit, so that neither hits nor misses are revealed
  */
 export async function findRegisteredElsewhere(
   ctx: Context,

@@ -1,4 +1,4 @@
-/** Takes back what a roster import did to members. */
+/** Undoes a roster import's changes to members. */
 import type { Words } from '#contract/vocabulary'
 import { superiorPaths } from '#modules/directory/organisations'
 import { type Context, type Services, sql } from '#platform'
@@ -35,7 +35,9 @@ async function lockMembers(ctx: Context, rows: readonly MemberUndo[]): Promise<M
   return new Map(members.map((member) => [member.id, member]))
 }
 
-/** Locks the members, and says per row why it must stay, or null. An account that was never used does not count here; see `undoImport`. */
+/**
+ * Locks the members and returns, per row, the reason it cannot be undone, or null. An unused account is no obstacle here; see `undoImport`.
+ */
 export async function findUndoObstacles(ctx: Context, importId: string, rows: readonly MemberUndo[]): Promise<(Words | null)[]> {
   const members = await lockMembers(ctx, rows)
   const added = rows.filter(({ before }) => before === undefined).map(({ id }) => id)
@@ -57,9 +59,9 @@ export async function findUndoObstacles(ctx: Context, importId: string, rows: re
 }
 
 /**
- * Deletes added members and restores changed ones.
- * @param rows those for which `findUndoObstacles` gave null, after the accounts that the import caused were closed
- * @returns by member id, why a member stays after all
+ * Deletes added members and restores changed ones. Close the accounts that the import created before calling it.
+ * @param rows the rows for which `findUndoObstacles` returned null
+ * @returns the reason for each member that still could not be removed, by member ID
  */
 export async function undoImport(ctx: Context, { secrets }: Services, rows: readonly MemberUndo[]): Promise<Map<string, Words>> {
   const members = await lockMembers(ctx, rows)

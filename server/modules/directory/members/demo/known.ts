@@ -1,7 +1,11 @@
-/** People of the demo who have a part in one of the stories, and whose names and numbers are therefore written down. */
+/** Demo people with fixed names and phone numbers, because demo scenarios and end-to-end tests use them. */
 import type { Gender, Sketch } from './sketch.ts'
 
-/** One line for each. @param ethnicity by GB/T 3304 @param education by GB/T 4658 */
+/**
+ * Shorthand that fits one person on a line.
+ * @param ethnicity a GB/T 3304 code
+ * @param education a GB/T 4658 code
+ */
 const person = (
   name: string,
   gender: Gender,
@@ -30,7 +34,7 @@ export const borderVillage: readonly Sketch[] = [
   person('普志华', '1', '07', '1971-12-01', '务农', '61', '1999-07-01', '19900000011'),
 ]
 
-/** Who leads the branches of the other stories, in the order of their seats; they sign in as its secretary and recorder. */
+/** Leaders of the branches in the other scenarios, in seat order. They sign in as secretary and recorder. */
 export const leading: Readonly<Record<string, readonly Sketch[]>> = {
   头寨村第一党支部: [person('陈国安', '1', '01', '1974-03-11', '村委会主任', '61', '2000-06-30', '19900000022')],
   彝人古镇物业党支部: [person('鲁永康', '1', '07', '1980-05-14', '物业经理', '31', '2006-06-30', '19900000082')],

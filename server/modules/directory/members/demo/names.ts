@@ -1,11 +1,11 @@
-/** Names of invented people, by people (民族, GB/T 3304), and which peoples live where. */
+/** Name generation by ethnicity (民族, GB/T 3304), and the ethnic mix of each county. */
 import type { SeededRandom } from '#rules'
 import type { Gender } from './sketch.ts'
 
 const split = (lists: Record<string, string>): Readonly<Record<string, readonly string[]>> =>
   Object.fromEntries(Object.entries(lists).map(([code, characters]) => [code, Array.from(characters)]))
 
-/** Surnames by code of the people. Every character has one reading, so that pinyin is never a guess. */
+/** Surnames by ethnicity code. Each character has only one reading, so its pinyin is unambiguous. */
 const surnames = split({
   '01': '王李张刘陈杨赵黄周吴徐孙马胡林郭何高罗郑梁谢宋唐许邓冯韩彭肖田董潘袁蔡蒋余杜叶程魏苏吕丁沈卢姜崔钟谭陆范汪廖石金韦贾夏付方白邹熊孟秦邱江尹薛闫段雷侯龙史陶黎贺顾毛郝龚邵万钱严武戴莫孔向汤',
   '03': '马撒虎赛丁金沙苏白闪',
@@ -28,7 +28,7 @@ const given = split({
 /** Second half of the names that begin with 阿 among Hani and Yi. */
 const afterA = ['者', '嘎', '鲁', '波', '沙', '木', '批', '黑', '龙', '努', '略', '收']
 
-/** Which peoples live in a county, in hundredths; everywhere else mostly Han. */
+/** Ethnicity codes with their percentages, by county. Other counties are mostly Han. */
 const peoplesOf: Readonly<Record<string, string>> = {
   '532530': '06 27, 16 25, 13 15, 07 12, 01 11, 18 5, 08 3, 24 1, 34 1',
   '530602': '01 80, 03 8, 07 7, 06 5',
@@ -47,7 +47,7 @@ export function peopleIn(county: string, dice: SeededRandom): string {
   return '01'
 }
 
-/** A name as that people gives it. */
+/** Generates a name that is typical of the ethnicity. */
 export function nameOf(ethnicity: string, gender: Gender, dice: SeededRandom): string {
   const surname = dice.of(surnames[ethnicity] ?? [])
   if (gender === '1' && (ethnicity === '16' || ethnicity === '07') && dice.permille(160)) return `${surname}阿${dice.of(afterA)}`

@@ -1,4 +1,7 @@
-/** The invented members of one branch. Nobody of them can exist: identity numbers say 1900, telephone numbers begin with 100. */
+/**
+ * Generates a branch's demo members. None can be a real person: identity numbers have the birth year 1900, and phone numbers begin with
+ * 100.
+ */
 import type { z } from 'zod'
 import type { MemberInput } from '#contract/directory/members'
 import { demoId } from '#modules/directory/organisations'
@@ -20,7 +23,7 @@ export interface DemoBranch {
   establishedOn: string
 }
 
-/** From so many full members on a branch has a committee. */
+/** The number of full members from which a branch has a committee. */
 const committeeFrom = () => Number(rule('ORG-COMMITTEE-MIN', nationalDefault).params['min'])
 
 type Work = 'village' | 'community' | 'highway' | 'away'
@@ -43,7 +46,7 @@ const schooling: Readonly<Record<Work, string>> = {
 const workIn = (name: string): Work =>
   name.includes('公路') ? 'highway' : name.includes('流动') ? 'away' : name.includes('村') ? 'village' : 'community'
 
-/** How many belong to the branch: a few far too small or too large, so that thresholds warn. */
+/** Picks a branch size. A few branches are too small or too large, to trigger threshold warnings. */
 function sizeOf(dice: SeededRandom): number {
   const throwOf = dice.below(1000)
   if (throwOf < 12) return 2
@@ -52,14 +55,14 @@ function sizeOf(dice: SeededRandom): number {
   return 9 + dice.below(22)
 }
 
-/** The `n`-th number of the demo: the region of the whole province, born in 1900, with its right check character. */
+/** Returns the `n`-th fake identity number: the province's region code, a birth date in 1900 and a valid check character. */
 export function impossibleNumber(n: number, gender: Gender): string {
   const day = addDays('1900-01-02', n % 364).replaceAll('-', '')
   const digits = `530000${day}${String(100 + 2 * Math.floor(n / 364) + (gender === '1' ? 1 : 0)).padStart(3, '0')}`
   return digits + checkCharacter(digits)
 }
 
-/** The members of a branch, those with seats first. `numberFrom` counts the members of the whole demo, so that no number comes twice. */
+/** Generates a branch's members, committee members first. `numberFrom` is the running count across the demo, which keeps numbers unique. */
 export function membersOf(branch: DemoBranch, numberFrom: number, today: string): DemoMember[] {
   if (branch.name === borderVillageName) return borderVillage.map((known, n) => finish(branch, n, numberFrom, today, known))
   const dice = new SeededRandom(branch.id)
@@ -106,7 +109,7 @@ function newcomer(dice: SeededRandom, today: string, year: number): Pick<Sketch,
   }
 }
 
-/** A few work away, fewer have been lost sight of, very few have no vote for a time. */
+/** Picks a status: a few members work away, fewer are out of contact, and very few have suspended voting rights. */
 function whereabouts(dice: SeededRandom, today: string): Partial<Sketch> {
   const throwOf = dice.below(1000)
   if (throwOf < 70)

@@ -1,4 +1,4 @@
-/** Puts the members of the demo, their branches' committees and the counts, each in a few statements. */
+/** Seeds the demo's members, committees and member counts with bulk statements. */
 import { demoId, findNode, findTerm, type Kind, listNodes, type SeatHeld, setSeats } from '#modules/directory/organisations'
 import { spellPerson } from '#modules/directory/areas'
 import { type Context, insert, type Node, type Services, sql } from '#platform'
@@ -15,7 +15,7 @@ const atOnce = 1500
 const latest = (one: string, other: string) => (one > other ? one : other)
 
 const isFull = ({ stage, membership }: DemoMember) => stage === 'FULL' && membership === 'NORMAL'
-/** Whoever stands later in a branch has no seat there. */
+/** Only the first members of a branch, up to this number, get committee seats. */
 const mostSeats = 5
 
 type Branch = Node & { establishedOn: string; members: DemoMember[] }
@@ -37,7 +37,7 @@ export async function seed(ctx: Context, services: Services): Promise<void> {
   await fillSeats(ctx, [...branches, ...ledFromBelow([...committees.slice(1), ...highways], branches)], today)
 }
 
-/** Seals the next part while PostgreSQL writes the last one. */
+/** Encrypts the next batch while PostgreSQL writes the previous one. */
 async function addMembers(ctx: Context, { secrets }: Services, branches: readonly Branch[]): Promise<void> {
   const people = branches.flatMap((branch) => branch.members.map((member) => ({ branch, member })))
   let writing: Promise<unknown> = Promise.resolve()
@@ -46,7 +46,7 @@ async function addMembers(ctx: Context, { secrets }: Services, branches: readonl
     const rows = part.map(({ branch: { county, id: organisationId, path }, member }) => {
       const { identityNumber, phone, branchSince: _since, ...columns } = member
       const sealed = { ...spellPerson(member.name), ...sealPersonal(secrets, identityNumber, phone) }
-      // No input was sent for these, so there is none to recognise again: the hash is empty.
+      // No request created these rows, so the idempotency hash is empty.
       return { county, organisationId, path, ...columns, ...sealed, contentHash: '' }
     })
     const stays = part.map(({ branch: { county, id: organisationId }, member }) => ({
@@ -63,14 +63,14 @@ async function addMembers(ctx: Context, { secrets }: Services, branches: readonl
   await writing
 }
 
-/** The counts of every branch, as `recount` keeps them for one. */
+/** Computes the tallies of all branches, as `recount` does for one. */
 async function countAll(ctx: Context): Promise<void> {
   await ctx.query(sql`
     insert into members.tally (county, organisation_id, path, all_members, full_members, floating)
     select county, organisation_id, path, ${tallied} from members.member group by county, organisation_id, path`)
 }
 
-/** The committees above branches, each with a member from there who leads nothing else: their superiors have somebody to ring. */
+/** Picks a leader for each committee above branch level from members without another seat, so that superiors have a contact to call. */
 function ledFromBelow(committees: readonly Node[], branches: readonly Branch[]): Pick<Branch, 'id' | 'members'>[] {
   const free = new Set(
     branches.flatMap(({ path, members }) =>
@@ -95,7 +95,9 @@ async function fillSeats(ctx: Context, branches: readonly Pick<Branch, 'id' | 'm
   await setSeats(ctx, committees)
 }
 
-/** A committee of three or five from so many full members on, as ORG-COMMITTEE-MIN says; below that a secretary only (ORG-NO-COMMITTEE). */
+/**
+ * Builds a committee of three or five if there are enough full members (ORG-COMMITTEE-MIN); otherwise only a secretary (ORG-NO-COMMITTEE).
+ */
 function seatsFor(members: readonly DemoMember[], from: string): SeatHeld[] {
   const full = members.filter(isFull)
   const { min, seats } = rule('ORG-COMMITTEE-MIN', nationalDefault).params as { min: number; seats: { min: number; max: number } }

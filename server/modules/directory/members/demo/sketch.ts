@@ -2,7 +2,7 @@ import type { memberships, mobilities, stages } from '#contract/directory/member
 
 export type Gender = '1' | '2'
 
-/** What makes an invented person; the rest follows. */
+/** The fields that define a demo person. All other fields are derived. */
 export interface Sketch {
   name: string
   gender: Gender

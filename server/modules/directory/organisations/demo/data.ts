@@ -6,10 +6,11 @@ import type { NewOrganisation } from '../add.ts'
 import { pathUnder } from '../paths.ts'
 
 /**
- * The id of something in the demo, always the same for the same names (UUID version 8, from a hash):
- * `demoId('committee', areaCode)` for the committees of province, prefectures, counties and townships (twelve digits),
- * `demoId('village', areaCode)` for the organisation of a village or community, `demoId('branch', areaCode, '1')` for its first branch,
- * `demoId('branch', '隔界村')` for the branch of the first story.
+ * Returns a deterministic demo ID for the given names (UUID version 8, from a hash). Examples:
+ * - `demoId('committee', areaCode)`: the committee of a province, prefecture, county or township (twelve digits)
+ * - `demoId('village', areaCode)`: the organisation of a village or community
+ * - `demoId('branch', areaCode, '1')`: its first branch
+ * - `demoId('branch', '隔界村')`: the branch of the first demo scenario
  */
 export function demoId(...names: string[]): string {
   const hashed = hash('sha256', names.join('\0'), 'buffer')
@@ -31,19 +32,19 @@ export interface Places {
   villages: Place[]
 }
 
-/** 金平县、昭阳区、西山区、楚雄市: the counties shown whole. */
+/** 金平县、昭阳区、西山区、楚雄市: the counties in which every village is seeded. */
 const countiesInFull: readonly string[] = ['532530', '530602', '530112', '532301']
-/** Villages of each township that have a branch in the one county of every other prefecture. */
+/** The number of villages per township that get a branch in a partly seeded county. */
 const villagesShown = 2
 const kunming = '530100000000'
 const yirenTown = '532301102006'
 const jinshuihe = '532530102201'
 
 const cn = ['一', '二', '三']
-/** A small number that is always the same for this code. */
+/** Returns a deterministic number less than `below` for a code. */
 const pick = (code: string, below: number) => hash('sha256', code, 'buffer').readUInt32BE(0) % below
 
-/** How the names of each kind end: on the seal, and every day. */
+/** Name endings per kind: the official one on the stamp, and the everyday one. */
 const endings: Partial<Record<Kind, readonly [seal: string, everyDay: string]>> = {
   LOCAL_COMMITTEE: ['委员会', '委'],
   GRASSROOTS_COMMITTEE: ['委员会', '党委'],
@@ -55,7 +56,7 @@ const endings: Partial<Record<Kind, readonly [seal: string, everyDay: string]>> 
 
 type Planted = Pick<NewOrganisation, 'id' | 'kind' | 'parentId' | 'areaCode' | 'sector'> &
   Partial<NewOrganisation> & {
-    /** What stands before the ending: on the seal, in a list of many, and among its neighbours. */
+    /** The stems before the ending: for the official name, the list name and the short name. */
     called: readonly [seal: string, name: string, short: string]
   }
 
@@ -84,7 +85,7 @@ class Forest {
   }
 }
 
-/** A plausible day: committees are old, branches younger, superiors always older than those below. */
+/** Picks a plausible founding day: committees are older than branches. */
 function established(kind: Kind, id: string): string {
   const eras: Partial<Record<Kind, number>> = {
     LOCAL_COMMITTEE: 1950,
@@ -97,7 +98,7 @@ function established(kind: Kind, id: string): string {
   return `${era + pick(id, kind === 'LOCAL_COMMITTEE' ? 1 : 8)}-${day('month', 12)}-${day('day', 28)}`
 }
 
-/** The organisations of the demo, each superior before those below it. */
+/** Builds the demo's organisations, parents before children. */
 export function demoOrganisations(places: Places): NewOrganisation[] {
   const forest = new Forest()
   for (const { code, name, shortName, parentCode } of [...places.province, ...places.prefectures, ...places.counties]) {
@@ -132,7 +133,7 @@ export function demoOrganisations(places: Places): NewOrganisation[] {
   return forest.rows
 }
 
-/** The first county of every prefecture that has none shown whole. */
+/** The partly seeded counties: the first county of each prefecture that has no fully seeded one. */
 function countiesInPart({ prefectures, counties }: Places): Set<string> {
   const shown = prefectures.flatMap(({ code }) => {
     const below = counties.filter((county) => county.parentCode === code).map((county) => county.code.slice(0, 6))

@@ -1,4 +1,4 @@
-/** Puts the organisations of the demo and their terms, each in a few statements. */
+/** Seeds the demo's organisations and their terms with bulk statements. */
 import { createHash } from 'node:crypto'
 import { listLevel } from '#modules/directory/areas'
 import { type Context, insert } from '#platform'
@@ -8,7 +8,7 @@ import { demoOrganisations } from './data.ts'
 import { kinds } from '../kinds.ts'
 import { termYears } from '../terms.ts'
 
-/** Terms of the demo began between one month and this much before their end ago, so that few are due and none is overdue. */
+/** Each demo term began at least a month ago and has at least this many months left, so few are due and none is overdue. */
 const monthsLeftAtLeast = 2
 
 export async function seed(ctx: Context): Promise<void> {
@@ -25,7 +25,7 @@ export async function seed(ctx: Context): Promise<void> {
   await addTerms(ctx, rows)
 }
 
-/** The running term of every organisation that elects its committee, with seats to be filled by `setSeats`. */
+/** Adds a current term for each organisation that elects its committee. `setSeats` fills the seats later. */
 async function addTerms(ctx: Context, rows: readonly NewOrganisation[]): Promise<void> {
   const today = dayOf(ctx.now)
   const terms = rows

@@ -53,7 +53,7 @@ const leaders = ['陶副镇长', '黄副书记']
 
 const byDemo = { id: null, name: '演示数据' }
 
-/** What a station or centre says of itself, as the second version of its entry. */
+/** Adds a station's or centre's public details, as the second version of its entry. */
 async function describe(ctx: Context, services: Pick<Services, 'forget'>, place: Node): Promise<void> {
   const { id, county, name } = place
   const register = findRegister('stations')

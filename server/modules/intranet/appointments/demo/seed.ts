@@ -1,4 +1,4 @@
-/** The demo: three passports in the safe, and one appointment that waits for its inspection. */
+/** Demo data: three passports in the office's custody, and one appointment awaiting inspection. */
 import { addFact, demoOffice } from '#modules/intranet/cadres'
 import { openWithPast } from '#modules/core/cases'
 import { demoId } from '#modules/directory/organisations'

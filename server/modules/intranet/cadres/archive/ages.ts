@@ -1,4 +1,4 @@
-/** 三龄 of a file against its papers; where they differ, a head decides. */
+/** Checks the three ages (三龄: age, years of work, years in the party) against the archive's documents. A head rules on conflicts. */
 import { ages, type decideAge as deciding, type getArchive } from '#contract/intranet/dossier'
 import type { ReturnsOf } from '#contract/operation'
 import { holds } from '#contract/roles'
@@ -21,7 +21,10 @@ import type { Paper } from './papers.ts'
 type Age = ReturnsOf<typeof getArchive>['ages'][number]
 type Ruling = NonNullable<Age['ruling']> & { cadreId: string; age: Age['age']; considered: string }
 
-/** Reads what is needed of these files once. @returns the three ages of one of them */
+/**
+ * Loads the data of these files in one batch.
+ * @returns a function that computes the three ages of one file
+ */
 async function reckoning(ctx: Context, office: Node, cadreIds: readonly string[]) {
   const ofThem = sql`county = ${office.county} and cadre_id = any(${cadreIds}::uuid[])`
   const papers = await ctx.query(sql<Pick<Paper, 'title' | 'formedOn' | 'states'> & { cadreId: string }>`
@@ -37,7 +40,7 @@ async function reckoning(ctx: Context, office: Node, cadreIds: readonly string[]
       const statements = (papersBy.get(cadreId) ?? []).flatMap(({ states: { [age]: says }, title, formedOn }) =>
         says === undefined ? [] : [{ title, formedOn, says }],
       )
-      // One more paper that says what another said before it changes nothing.
+      // A new document that repeats a known date does not invalidate the ruling.
       const considered = [...new Set(statements.map(({ says }) => says))].join(' ')
       const ruling = rulingsBy.get(cadreId)?.findLast((one) => one.age === age) ?? null
       const isDecided = ruling?.considered === considered && ruling.day === recorded
@@ -59,7 +62,10 @@ export async function agesOf(ctx: Context, office: Node, cadreId: string): Promi
   }))
 }
 
-/** The day that is decided becomes the one on record. @throws DomainError NO_CONFLICT, INVALID */
+/**
+ * Records a head's ruling and writes its date into the file.
+ * @throws DomainError NO_CONFLICT, INVALID
+ */
 export async function decideAge(ctx: Context, { node, params, body }: Call<typeof deciding>): Promise<void> {
   const { cadreId, rulingId: id } = params
   const { county } = node
@@ -80,7 +86,7 @@ export async function decideAge(ctx: Context, { node, params, body }: Call<typeo
   ctx.happened('cadres.age.decided', node, cadreId)
 }
 
-/** A head is asked to decide each file whose papers differ. */
+/** Tasks for a head: one for each conflicting date in a file. */
 export const toDecide: TasksOf = async (ctx) => {
   const { post } = ctx.caller
   if (post === null || !holds(post.role, 'decide:personnel', true)) return []

@@ -1,4 +1,4 @@
-/** 干部人事档案目录, the sheet that lies first in the folder. */
+/** Renders the archive catalogue (干部人事档案目录), the first sheet of a personnel folder. */
 import { paperClasses } from '#contract/intranet/dossier'
 import { centred, fonts, note, PdfDocument } from '#modules/portal/papers'
 import type { Paper } from './papers.ts'

@@ -1,4 +1,4 @@
-/** Which papers the facts of a file call for, and its archive lacks. Source: CADRE-FILE-10. */
+/** Finds the documents that a file's facts require but its archive lacks. Source: CADRE-FILE-10. */
 import { type getArchive, paperClasses } from '#contract/intranet/dossier'
 import type { ReturnsOf } from '#contract/operation'
 import type { FactKind } from '#contract/intranet/personnel'
@@ -8,7 +8,7 @@ import type { Paper } from './papers.ts'
 
 type Missing = ReturnsOf<typeof getArchive>['missing'][number]
 
-/** The class of the paper that proves a fact, and what it is called. */
+/** The class and title of the document that proves each kind of fact. */
 const proofs: Partial<Record<FactKind, [Paper['class'], (said: (key: string) => string) => string]>> = {
   EDUCATION: ['C4_1', (said) => `学历证明（${said('school')}）`],
   OFFICE: ['C9_2', (said) => `干部任免审批表（${said('title')}）`],
@@ -28,7 +28,7 @@ export function missingPapers(facts: readonly Fact[], papers: readonly Paper[], 
   ]
   const ofFacts = facts.flatMap((fact): Missing[] => {
     const [of, titleOf] = proofs[fact.kind] ?? []
-    // A diploma is given at the end; nobody is appointed to what is no leading office.
+    // A diploma is dated at the end of the studies. Non-leading offices need no appointment form.
     const on = fact.kind === 'EDUCATION' ? (fact.until ?? fact.from) : fact.from
     if (of === undefined || titleOf === undefined || on > today || fact.answers['level'] === 'STAFF') return []
     return [{ class: of, title: titleOf(saidIn(fact)).slice(0, 100), factId: fact.id, on }]

@@ -1,4 +1,4 @@
-/** The catalogue of a person's archive, and its scanned pages. */
+/** The documents (papers) in a person's archive, and their scanned pages. */
 import { randomUUID } from 'node:crypto'
 import type { z } from 'zod'
 import type * as contract from '#contract/intranet/dossier'
@@ -25,7 +25,7 @@ export type Paper = z.output<typeof contract.Paper>
 
 const columns = sql`id, class, title, formed_on, pages, is_copy, source, fact_id, states, version`
 
-/** In the order of the catalogue. */
+/** Lists a file's documents in catalogue order. */
 export const papersOf = (ctx: Context, { county }: Node, cadreId: string): Promise<Paper[]> =>
   ctx.query(sql<Paper>`
     select ${columns}, s.scanned, s.first_unscanned from cadres.paper p, lateral (
@@ -60,7 +60,7 @@ export async function putPaper(ctx: Context, { node, params, body }: Call<typeof
       '这份档案里没有这一项，请从列表里选。',
       'This file has no such fact: choose from the list.',
     )
-  // Otherwise a conflict could be typed away, or another paper made the earliest.
+  // Only a head may change these dates. Otherwise an officer could edit a conflict away, or make another document the earliest.
   const stated = Object.entries(before?.states ?? {})
   const isRestated = stated.some(([age, says]) => said.states[age as keyof Paper['states']] !== says)
   if (stated.length > 0 && (isRestated || before?.formedOn !== said.formedOn) && !holds(ctx.post.role, 'decide:personnel', true))
@@ -82,7 +82,7 @@ export async function putPaper(ctx: Context, { node, params, body }: Call<typeof
   ctx.happened('cadres.paper.saved', node, cadreId)
 }
 
-/** Twice is once. */
+/** Marks a document as deleted. Idempotent. */
 export async function strikePaper(ctx: Context, { node, params }: Call<typeof contract.strikePaper>): Promise<void> {
   await getFile(ctx, node, params.cadreId, true)
   const struck = await ctx.find(sql`
@@ -93,7 +93,10 @@ export async function strikePaper(ctx: Context, { node, params }: Call<typeof co
 
 type AtPage = Pick<Call<typeof contract.putScan>, 'node' | 'params' | 'query'>
 
-/** The file of a page, if it is scanned. @throws DomainError NOT_FOUND, INVALID when the paper has no such page */
+/**
+ * Returns the file id of a page's scan, or null if it is not scanned.
+ * @throws DomainError NOT_FOUND, or INVALID if the document has no such page
+ */
 export async function findScan(ctx: Context, { node, params, query: { page } }: AtPage): Promise<string | null> {
   const { pages, fileId } = await ctx.get(sql<{ pages: number; fileId: string | null }>`
     select p.pages, s.file_id from cadres.paper p left join cadres.scan s on s.county = p.county and s.paper_id = p.id and s.page = ${page}
@@ -108,7 +111,7 @@ export async function findScan(ctx: Context, { node, params, query: { page } }: 
   return fileId
 }
 
-/** The same picture again changes nothing; another takes the place of the one before. */
+/** Stores a page's scan, replacing any earlier one. Uploading the same image again changes nothing. */
 export async function putScan({ files }: Services, call: Call<typeof contract.putScan>, within: RunInTransaction): Promise<void> {
   const { node, params, query } = call
   const held = async (ctx: Context, lock = false) => (await getFile(ctx, node, params.cadreId, lock), findScan(ctx, call))

@@ -1,11 +1,13 @@
-/** Thirty invented cadres of 金平县 with their careers. A file is `demoId('cadre', its name)`. The head of 农业农村局 is vacant. */
+/**
+ * Thirty fictitious cadres of 金平县 with their careers. A file's id is `demoId('cadre', name)`. The head position of 农业农村局 is vacant.
+ */
 import { randomUUID } from 'node:crypto'
 import { demoId } from '#modules/directory/organisations'
 import { type Context, insert, type Node } from '#platform'
 import { dayOf } from '#rules'
 import { addFact, at, type NewFact, putFile } from '../file.ts'
 
-/** Each unit's people from its head down: name, sex, age. */
+/** Each unit's staff, starting with the head: name, sex, age, position. */
 const staff: Record<string, string> = {
   金平县财政局: '杨建国 男 52 局长,马丽娟 女 44 副局长,邓志强 男 41 副局长,刀晓燕 女 33 财务人员,王俊杰 男 28 科员',
   金平县教育体育局: '黄秀英 女 50 局长,李春华 男 46 副局长,朱永刚 男 39 副局长,陶艳 女 35 财务人员,何雨欣 女 26 科员',
@@ -14,7 +16,7 @@ const staff: Record<string, string> = {
   金水河镇: '李文海 男 48 镇长,盘金秀 女 38 副镇长,王保林 男 43 副镇长,白雪梅 女 32 财务人员,封志刚 男 29 科员',
   勐拉镇: '刀建华 男 45 镇长,杨美芳 女 37 副镇长,龙正伟 男 36 副镇长,古丽萍 女 53 财务人员,苏明亮 男 25 科员',
 }
-/** They are married to each other: neither may come to stand under the other. */
+/** A married couple, so neither may report to the other. */
 const couple = ['邓志强', '刘红梅']
 const schools = ['云南大学行政管理专业', '云南农业大学农学专业', '云南财经大学会计学专业', '云南师范大学汉语言文学专业', '红河学院法学专业']
 const ethnicityBy: Record<string, string> = { 刀: '18', 盘: '13', 普: '07', 熊: '06', 陶: '06', 白: '16', 龙: '16', 马: '03' }
@@ -93,7 +95,7 @@ export async function seedFiles(ctx: Context, office: Node): Promise<void> {
   for (const { name, sex } of people) await putFile(ctx, office, demoId('cadre', name), { name, sex, memberId: null })
   const facts = people.flatMap((one, n) => careerOf(one, n, year))
   await addFact(ctx, office, facts)
-  // Two papers of one archive differ on a birthday.
+  // One archive has documents with conflicting dates of birth.
   const cadreId = demoId('cadre', '李文海')
   const own = facts.find((fact) => fact.cadreId === cadreId)?.answers as Record<'bornOn' | 'workingSince' | 'joinedOn', string>
   const { bornOn, workingSince, joinedOn } = own

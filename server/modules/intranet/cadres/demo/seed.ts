@@ -1,4 +1,4 @@
-/** The demo of the intranet: its own people, and the units whose cadres 金平县委 manages. */
+/** Intranet demo data: its users, and the units whose cadres 金平县委 manages. */
 import type { Role } from '#contract/roles'
 import { demoId, findNode } from '#modules/directory/organisations'
 import { type Context, insert, type Node, type Services } from '#platform'
@@ -28,7 +28,10 @@ const units = [
   ['勐拉镇', 'TOWNSHIP', 42, null, ['镇长', '副镇长']],
 ] as const
 
-/** The office whose files the demo shows. A unit is `demoId('unit', its name)`, a position `demoId('position', its unit's name, its own)`. */
+/**
+ * Returns the office that owns the demo files. A unit's id is `demoId('unit', name)`, and a position's is `demoId('position', unitName,
+ * name)`.
+ */
 export async function demoOffice(ctx: Context): Promise<Node> {
   const office = await findNode(ctx, county)
   if (office === undefined) throw new Error('the demo has no 金平县委')

@@ -1,4 +1,4 @@
-/** The 干部任免审批表 of one person, as a file that is taken away. */
+/** Exports one person's approval form (干部任免审批表) as a download. */
 import type { formFormats } from '#contract/intranet/dossier'
 import type { Purpose } from '#contract/intranet/personnel'
 import { excel } from '#modules/portal/papers'
@@ -18,8 +18,8 @@ const formats = {
 } as const
 
 /**
- * Reads the file and records the export.
- * @returns what writes the form, as `handlePaper` takes it; that throws FORM_TOO_FULL
+ * Reads the file and logs the export.
+ * @returns a function for `handlePaper` that renders the form, and may throw FORM_TOO_FULL
  * @throws DomainError NOT_FOUND, OWN_FILE, NOT_FOR_PURPOSE
  */
 export async function approvalForm(

@@ -1,4 +1,7 @@
-/** What a 干部任免审批表 says. Months are `YYYY-MM`; what is not known is empty. Excel, PDF and `.lrmx` are all written from this. */
+/**
+ * The content of an approval form (干部任免审批表), shared by the Excel, PDF and `.lrmx` outputs. Months are `YYYY-MM`. Unknown values are
+ * empty.
+ */
 export interface ApprovalForm {
   name: string
   sex: string
@@ -6,7 +9,7 @@ export interface ApprovalForm {
   ethnicity: string
   nativePlace: string
   birthplace: string
-  /** A month, or words such as 民盟. */
+  /** A month, or free text such as 民盟. */
   joinedPartyIn: string
   beganWorkIn: string
   health: string
@@ -23,18 +26,18 @@ export interface ApprovalForm {
   reason: string
   kin: Relative[]
   submittedBy: string
-  /** 审批机关意见; `.lrmx` has no place for it, nor for the next. */
+  /** The approving organ's opinion (审批机关意见). `.lrmx` has no element for this field or the next. */
   approval: string
-  /** 行政机关任免意见. */
+  /** The administrative organ's opinion (行政机关任免意见). */
   administration: string
   filledBy: string
-  /** The day on which ages are counted. */
+  /** The date as of which ages are calculated. */
   filledOn: string
   /** A JPEG. */
   photo?: Buffer
 }
 
-/** 学历 and 学位, each with the school, department and subject that gave it. */
+/** Education level (学历) and degree (学位), each with its school, department and subject. */
 export interface Schooling {
   education: string
   school: string
@@ -42,7 +45,10 @@ export interface Schooling {
   degreeSchool: string
 }
 
-/** A line of the 简历. Without `until` it still lasts; without `from` it is a remark on the line above, such as （其间：……）. */
+/**
+ * A line of the career history (简历). An empty `until` means ongoing. An empty `from` marks a note on the previous line, such as
+ * （其间：……）.
+ */
 export interface CareerLine {
   from: string
   until: string
@@ -59,8 +65,8 @@ export interface Relative {
 
 export const isMonth = (text: string): boolean => /^(19|20)\d\d-(0[1-9]|1[0-2])$/.test(text)
 
-/** 1975.03, as offices write a month; other words stay as they are. */
+/** Formats a month in the official style, 1975.03. Returns other text unchanged. */
 export const dotted = (month: string): string => (isMonth(month) ? month.replace('-', '.') : month)
 
-/** 1998.07--2003.05, and 2021.06-- for what still lasts. */
+/** Formats a period as 1998.07--2003.05, or as 2021.06-- if it is ongoing. */
 export const periodOf = ({ from, until }: CareerLine): string => (from === '' ? '' : `${dotted(from)}--${dotted(until)}`)

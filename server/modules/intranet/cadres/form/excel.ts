@@ -1,4 +1,7 @@
-/** The form as one sheet that prints on two A4 pages. Its columns and rows are the edges of the boxes; every text is a text, never a formula. */
+/**
+ * Renders the form as one worksheet that prints on two A4 pages. Columns and rows follow the edges of the layout's boxes. Values are always
+ * text, never formulas.
+ */
 import exceljs from 'exceljs'
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate'
 import { assertNoTransaction } from '#platform'
@@ -6,9 +9,9 @@ import type { ApprovalForm } from './content.ts'
 import { type Area, layOut, photoArea, side } from './layout.ts'
 
 const edgesOf = (places: number[]) => [...new Set(places)].toSorted((a, b) => a - b)
-/** Columns are measured in digits of the workbook's font: seven pixels. */
+/** Excel measures column widths in digits of the workbook's font. One digit is seven pixels. */
 const pointsInDigit = 5.25
-/** Programs round each row down to whole pixels; thirty rows would lose a line between them. */
+/** Rounds to whole pixels. Spreadsheet programs round each row down, which would lose a line of text over thirty rows. */
 const onPixel = (points: number) => Math.round(points / 0.75) * 0.75
 const thin = { style: 'thin' } as const
 
@@ -32,7 +35,7 @@ export async function formAsExcel(form: ApprovalForm, watermark: string): Promis
       paperSize: 9,
       orientation: 'portrait',
       horizontalCentered: true,
-      // Programs disagree on how wide a digit is; none may push a column to a third page.
+      // Digit width varies between programs, so fit to the page width to avoid a third page.
       fitToPage: true,
       fitToWidth: 1,
       fitToHeight: 0,
@@ -69,7 +72,7 @@ export async function formAsExcel(form: ApprovalForm, watermark: string): Promis
   }
   if (form.photo !== undefined) {
     const [top, left] = cellsOf(photoArea)
-    // In English metric units, 12,700 to the point: 35 × 49 mm less a margin, in the middle of its cell.
+    // Offsets are in English Metric Units (12,700 per point). The photo is 35 × 49 mm minus a margin, centred in its cell.
     const tl = { nativeCol: left - 1, nativeColOff: 4 * 12_700, nativeRow: top - 1, nativeRowOff: 8 * 12_700 }
     sheet.addImage(book.addImage({ base64: form.photo.toString('base64'), extension: 'jpeg' }), {
       tl: tl as unknown as { col: number; row: number },
@@ -79,7 +82,7 @@ export async function formAsExcel(form: ApprovalForm, watermark: string): Promis
   return withOwnFont(new Uint8Array(await book.xlsx.writeBuffer()))
 }
 
-/** ExcelJS makes Calibri the workbook's font. Where that is missing, columns come out a third wider and the whole form is printed small. */
+/** Replaces ExcelJS's default font, Calibri. Where Calibri is missing, columns become a third wider and the form prints too small. */
 function withOwnFont(excel: Uint8Array): Buffer {
   const parts = unzipSync(excel)
   const styles = strFromU8(parts['xl/styles.xml'] ?? new Uint8Array())

@@ -10,20 +10,20 @@ import { factsIn } from './toFacts.ts'
 
 const bare = (text: string) => text.replaceAll(/\s/g, '')
 
-describe('the form on paper', () => {
-  test('as Excel it has every field in its order, on A4, and no text becomes a formula', async () => {
+describe('the printable form', () => {
+  test('the Excel file has every field in order, uses A4, and never turns text into a formula', async () => {
     const book = new exceljs.Workbook()
     await book.xlsx.load((await formAsExcel({ ...usualForm, reason: '=1+1' }, watermark)) as unknown as exceljs.Buffer)
     const texts: unknown[] = []
     book.worksheets[0]?.eachRow((row) => row.eachCell((cell) => void (cell.master === cell && texts.push(cell.value))))
     expect(fieldsAmiss(bare(texts.join('')))).toEqual([])
     expect(texts).toEqual(expect.arrayContaining(['1975.03\n（51岁）', '2021.06--', '=1+1', '48', watermark]))
-    // Who has died has no age.
+    // No age is shown for a deceased relative.
     expect(texts).not.toContain('78')
     expect(book.worksheets[0]?.pageSetup).toMatchObject({ paperSize: 9, fitToWidth: 1 })
   })
 
-  test('as PDF the fullest form has two pages, every field in its order and every line of the career', async () => {
+  test('the PDF of the fullest form has two pages, every field in order and every career line', async () => {
     const { text, pages } = readPdf(await formAsPdf({ ...fullForm, photo: await portrait() }, watermark))
     expect(pages).toBe(2)
     expect(fieldsAmiss(text)).toEqual([])
@@ -34,7 +34,7 @@ describe('the form on paper', () => {
     ['简历', { career: [...fullForm.career, ...fullForm.career] }],
     ['任免理由', { reason: fullForm.reason.repeat(4) }],
     ['家庭主要成员及重要社会关系', { kin: [...fullForm.kin, ...fullForm.kin] }],
-  ])('what cannot fit is refused by its name: %s', (field, more) => {
+  ])('content that does not fit is rejected with the field name: %s', (field, more) => {
     expect(() => layOut({ ...fullForm, ...more }, watermark)).toThrow(
       expect.objectContaining({ code: 'FORM_TOO_FULL', sentence: expect.objectContaining({ zh: expect.stringContaining(field) }) }),
     )
@@ -45,13 +45,13 @@ describe('.lrmx', () => {
   const read = (xml: string | Buffer) => readLrmx(Buffer.from(xml), '2026-01-05')
 
   test.each([usualForm, { ...fullForm, approval: '', administration: '', reason: '<b>甲 & "乙"</b> &amp; 007' }])(
-    'comes back as it went: $name',
+    'round-trips unchanged: $name',
     async (form) => {
       expect(await read(formAsLrmx(form, `${watermark} --> <x>`))).toEqual(form)
     },
   )
 
-  test('brings in no character that Excel cannot hold, and no year that cannot be', async () => {
+  test('drops characters that Excel cannot store, and impossible years', async () => {
     expect((await read('<Person><XingMing>王芳\uFFFF</XingMing></Person>')).name).toBe('王芳')
     const { facts } = factsIn({ ...usualForm, assessments: '0000年度考核优秀', rewards: '0000年1月经县委批准获嘉奖' }, '2026-01-05')
     expect(facts.filter(({ kind }) => kind === 'ASSESSMENT' || kind === 'REWARD')).toEqual([])
@@ -62,7 +62,7 @@ describe('.lrmx', () => {
     expect(photo?.toString('hex', 0, 3)).toBe('ffd8ff')
   })
 
-  test('is read as others write it: days for months, other dashes, empty rows, UTF-16 and GBK', async () => {
+  test('accepts variants from other editors: full dates, other dashes, empty rows, UTF-16 and GBK', async () => {
     const xml = `<Person><XingMing>王芳</XingMing><ChuShengNianYue>19800412</ChuShengNianYue><RuDangShiJian>民盟</RuDangShiJian>
       <JianLi>2002.7—2010.03  县医院医师&#xD;\n2010.03--至今 县卫生健康局副局长</JianLi>
       <JiaTingChengYuan><Item><ChengWei>\n</ChengWei></Item></JiaTingChengYuan></Person>`
@@ -80,15 +80,15 @@ describe('.lrmx', () => {
   })
 
   test.each([
-    ['an outside entity', '<!DOCTYPE p [<!ENTITY x SYSTEM "file:///etc/passwd">]><Person><XingMing>&x;</XingMing></Person>', 'DOCTYPE'],
-    ['entities that grow', '<!DOCTYPE p [<!ENTITY a "aa"><!ENTITY b "&a;&a;">]><Person><XingMing>&b;</XingMing></Person>', 'DOCTYPE'],
-    ['endless depth', `${'<a>'.repeat(50_000)}${'</a>'.repeat(50_000)}`, '不是完整的'],
-    ['half a file', '<Person><XingMing>王芳</XingMing>', '不是完整的'],
-    ['another XML', '<html><p>你好</p></html>', '没有姓名'],
-    ['a career without end', `<Person><XingMing>甲</XingMing><JianLi>${'2001.01--科员\n'.repeat(5000)}</JianLi></Person>`, '太长'],
+    ['an external entity', '<!DOCTYPE p [<!ENTITY x SYSTEM "file:///etc/passwd">]><Person><XingMing>&x;</XingMing></Person>', 'DOCTYPE'],
+    ['entity expansion', '<!DOCTYPE p [<!ENTITY a "aa"><!ENTITY b "&a;&a;">]><Person><XingMing>&b;</XingMing></Person>', 'DOCTYPE'],
+    ['excessive nesting', `${'<a>'.repeat(50_000)}${'</a>'.repeat(50_000)}`, '不是完整的'],
+    ['a truncated file', '<Person><XingMing>王芳</XingMing>', '不是完整的'],
+    ['unrelated XML', '<html><p>你好</p></html>', '没有姓名'],
+    ['an oversized career', `<Person><XingMing>甲</XingMing><JianLi>${'2001.01--科员\n'.repeat(5000)}</JianLi></Person>`, '太长'],
     ['two names', '<Person><XingMing>甲</XingMing><XingMing>乙</XingMing></Person>', 'XingMing'],
-    ['a drawing for a photo', `<Person><XingMing>甲</XingMing><ZhaoPian>${btoa('<svg/>')}</ZhaoPian></Person>`, '照片'],
-  ])('refuses %s', async (_, xml, said) => {
+    ['an SVG photo', `<Person><XingMing>甲</XingMing><ZhaoPian>${btoa('<svg/>')}</ZhaoPian></Person>`, '照片'],
+  ])('rejects %s', async (_, xml, said) => {
     await expect(read(xml)).rejects.toMatchObject({ status: 400, sentence: { zh: expect.stringContaining(said) } })
   })
 })

@@ -1,14 +1,14 @@
-/** What the form says of a person, made from the facts of their file. */
+/** Builds the content of the approval form from the facts in a file. */
 import { sexes } from '#contract/intranet/personnel'
 import { factForms } from '#procedures/intranet'
 import { addDays } from '#rules'
 import type { Cadre, Fact } from '../file.ts'
 import { type ApprovalForm, type CareerLine, periodOf, type Schooling } from './content.ts'
 
-/** What is proposed, by whom, and what was decided: the part of the form that no file knows. */
+/** The fields that come from the procedure, not from the file: the proposal, its submitter and the decision. */
 export type Proposal = Partial<Pick<ApprovalForm, 'toHold' | 'toLeave' | 'reason' | 'submittedBy' | 'approval' | 'administration'>>
 
-/** The answers of a fact in Chinese; empty where there is none. */
+/** Returns a getter for a fact's answers as Chinese text. A missing answer is empty. */
 export const saidIn =
   (fact: Pick<Fact, 'kind' | 'answers'> | undefined) =>
   (key: string): string => {
@@ -19,7 +19,10 @@ export const saidIn =
 const monthOf = (day: string | null) => day?.slice(0, 7) ?? ''
 const inWords = (day: string) => `${day.slice(0, 4)}年${Number(day.slice(5, 7))}月`
 
-/** A civil servant may hold no office, as after an exchange: until they do, their registration stands for one. */
+/**
+ * Treats a registration as an office in its unit until the person holds a real one. A civil servant may have no office, for example after
+ * an exchange (转任).
+ */
 export const withUnits = (facts: readonly Fact[], units: readonly { id: string; name: string }[]): Fact[] =>
   facts.map((fact) => {
     const unit = fact.kind === 'REGISTRATION' && units.find(({ id }) => id === fact.unitId)
@@ -29,7 +32,7 @@ export const withUnits = (facts: readonly Fact[], units: readonly { id: string; 
     return { ...fact, kind: 'OFFICE', until, answers: { title: `${unit.name}干部` } }
   })
 
-/** @param file with its facts, oldest first; those that begin after `today` are left out */
+/** @param file the file with its facts, oldest first; facts that start after `today` are ignored */
 export function formOf(file: Cadre & { facts: readonly Fact[] }, today: string, filledBy: string, proposal: Proposal): ApprovalForm {
   const facts = file.facts.filter(({ from }) => from <= today)
   const of = (kind: Fact['kind']) => facts.filter((fact) => fact.kind === kind)
@@ -81,11 +84,11 @@ export function formOf(file: Cadre & { facts: readonly Fact[] }, today: string, 
   }
 }
 
-/** The form names the spouse first, then children, then parents. */
+/** The form lists the spouse first, then children, then parents. */
 const placeOf = (relation: string) =>
   [/^(妻子?|丈夫|配偶)$/, /^(儿子|女儿|[长次][子女])$/, /^[父母]亲$/, /^/].findIndex((words) => words.test(relation))
 
-/** The last education of its way, and the last degree, which may be from another school. */
+/** Returns the latest education of this type (full-time or in-service), and the latest degree, which may be from another school. */
 function schoolingOf(facts: readonly Fact[], way: string): Schooling {
   const all = facts.filter(({ answers }) => answers['way'] === way)
   const [last, degree] = [saidIn(all.at(-1)), saidIn(all.findLast(({ answers }) => answers['degree'] !== undefined))]

@@ -1,6 +1,6 @@
 /**
- * The two sides of the 干部任免审批表 as boxes, in the order of reading. Excel and PDF draw the same boxes. The grid is fixed and the type is
- * fitted: what does not fit in the smallest type is refused by the name of its field, never cut. Lengths are in points.
+ * Lays out the two pages of the 干部任免审批表 as boxes in reading order, for both Excel and PDF. The grid is fixed and the font shrinks to
+ * fit. Text that does not fit at the smallest size is never truncated; it causes an error that names the field. Lengths are in points.
  */
 import { breakLines } from '#modules/portal/papers'
 import { domainError } from '#platform'
@@ -23,20 +23,20 @@ export interface Box extends Area {
 
 export interface Side {
   boxes: Box[]
-  /** What has a line around it. */
+  /** The areas that have a border. */
   frames: Area[]
 }
 
 export const side = { width: 500, height: 756 } as const
 export const photoArea: Area = { x: 400, y: 44, width: 100, height: 144 }
-/** Between a text and the line beside it. */
+/** The space between text and its border. */
 export const padding = 4
-/** From line to line, in sizes: what the tallest 宋体 in use asks for. */
+/** Line height as a multiple of the font size, enough for the tallest 宋体 font in use. */
 export const lead = 1.45
-/** From 小四 down to 小六. */
+/** Font sizes, from 小四 down to 小六. */
 const sizes = [12, 11, 10.5, 10, 9.5, 9, 8.5, 8, 7.5, 7, 6.5]
 
-/** A spreadsheet is opened with whatever 宋体 the machine has, so each character is given the most that any of them needs. */
+/** Returns a character's width in ems. A spreadsheet uses the locally installed 宋体, so this is the widest among those fonts. */
 const widthOf = (character: string) => (/[ -?]/.test(character) ? 0.6 : /[a-ln-vx-z]/.test(character) ? 0.68 : 1.02)
 
 const heightOf = (text: string, size: number, width: number) =>
@@ -51,7 +51,7 @@ const tooLong = (field: string) =>
     `“${field}” does not fit the form even in the smallest type. Shorten it and try again.`,
   )
 
-/** Controls cannot stand in XML, and have no sign on paper. */
+/** Replaces control characters, which are invalid in XML and cannot be printed. */
 const printable = (text: string) =>
   text
     .replaceAll(/\r\n?/g, '\n')
@@ -67,7 +67,7 @@ class Grid implements Side {
     this.printed = (text) => spelt(printable(text))
   }
 
-  /** A text without a line around it, in the largest type that fits. */
+  /** Adds text without a border, in the largest size that fits. */
   write(field: string, said: string, area: Area, align: Box['align'], largest = 12): void {
     const text = this.printed(said)
     const size = sizes.find((one) => one <= largest && heightOf(text, one, area.width) <= area.height)
@@ -84,7 +84,7 @@ class Grid implements Side {
     this.cell(text, text, area)
   }
 
-  /** Labels and their answers side by side, between the given edges. */
+  /** Adds a row of alternating labels and values between the given edges. */
   row(y: number, height: number, edges: number[], fields: [label: string, text: string][], align: Box['align'] = 'center'): void {
     const area = (i: number) => ({ x: edges[i] ?? 0, y, width: (edges[i + 1] ?? 0) - (edges[i] ?? 0), height })
     for (const [i, [label, text]] of fields.entries()) {
@@ -95,8 +95,9 @@ class Grid implements Side {
 }
 
 /**
- * @param watermark who took it out and when; stands at the foot of both sides
- * @param spelt a text as it will be printed
+ * Lays out both pages.
+ * @param watermark the exporting user and time, printed in both footers
+ * @param spelt converts a text to the form in which it will be printed
  * @throws FORM_TOO_FULL
  */
 export function layOut(form: ApprovalForm, watermark: string, spelt = (text: string) => text): Side[] {
@@ -105,7 +106,7 @@ export function layOut(form: ApprovalForm, watermark: string, spelt = (text: str
   return sides
 }
 
-/** Whole years on the day of the form, counted by months as the form knows no day of birth. */
+/** Returns the age in whole years on the form's date. Counts by month, because the form has no day of birth. */
 const ageOf = (bornIn: string, on: string) => (isMonth(bornIn) ? String(yearsOld(`${bornIn}-01`, on)) : '')
 
 function front(grid: Grid, form: ApprovalForm): Grid {
@@ -161,7 +162,7 @@ function schooling(grid: Grid, y: number, label: string, { education, degree, sc
   )
 }
 
-/** All lines in one type, each in boxes of its own: a long one hangs beside its period, in a spreadsheet too. */
+/** Lays out all career lines in one font size. Each has its own boxes, so a long line wraps beside its period, even in a spreadsheet. */
 function career(grid: Grid, lines: readonly CareerLine[], area: Area): void {
   grid.frames.push(area)
   for (const size of sizes) {
@@ -172,7 +173,7 @@ function career(grid: Grid, lines: readonly CareerLine[], area: Area): void {
     let y = area.y + padding
     for (const [i, line] of lines.entries()) {
       const height = heights[i] ?? 0
-      // The period stands beside the first line of its text.
+      // Align the period with the first line of its text.
       const first = Math.ceil(size * lead * 4) / 4
       grid.boxes.push(
         { x: area.x, y, width: periodWidth, height: first, text: periodOf(line), size, align: 'left' },
@@ -198,7 +199,7 @@ function back(grid: Grid, form: ApprovalForm): Grid {
   return grid
 }
 
-/** Seven rows as on the printed form; more relatives share their room. */
+/** Lays out seven rows, as on the printed form. With more relatives, the rows shrink to share the same space. */
 function kin(grid: Grid, relatives: readonly Relative[], on: string): void {
   const field = '家庭主要成员及重要社会关系'
   const edges = [60, 110, 190, 230, 300, 500]
@@ -214,7 +215,7 @@ function kin(grid: Grid, relatives: readonly Relative[], on: string): void {
   }
 }
 
-/** A label, what is said, and below it room for the seal and the day. */
+/** Lays out a label and an opinion, with space below for the official stamp and date. */
 function signed(grid: Grid, label: string, text: string, { x, y, width, height }: Area): void {
   const right = { x: x + 60, y, width: width - 60, height }
   grid.label(label, { x, y, width: 60, height })

@@ -1,4 +1,4 @@
-/** `.lrmx`, the XML of 任免审批表编辑器, in which offices hand forms to each other. Its elements are named in pinyin. */
+/** Reads and writes `.lrmx`, the XML format of 任免审批表编辑器 that offices use to exchange forms. Its element names are in pinyin. */
 import Builder from 'fast-xml-builder'
 import { XMLParser, XMLValidator } from 'fast-xml-parser'
 import { validationError } from '#platform'
@@ -7,7 +7,7 @@ import { plainName } from '../relatives.ts'
 import { type ApprovalForm, type CareerLine, isMonth, periodOf, type Schooling } from './content.ts'
 import { asPortrait } from './portrait.ts'
 
-/** Beside the photo a form has a few thousand characters. */
+/** Apart from the photo, a form has only a few thousand characters. */
 const mostBytes = 8 * 1024 * 1024
 const mostElements = 1000
 const longestText = 10_000
@@ -21,7 +21,10 @@ const schoolingAs = (name: string, { education, degree, school, degreeSchool }: 
   [`${name}_XueWei_BiYeYuanXiaoXi`]: degreeSchool,
 })
 
-/** The watermark stands in a comment, which the editor passes over. The number of the identity card is left empty: the form does not show it. */
+/**
+ * Writes a form as `.lrmx`. The watermark goes in an XML comment, which the editor ignores. The identity number stays empty, because the
+ * form does not show it.
+ */
 export function formAsLrmx(form: ApprovalForm, watermark: string): Buffer {
   const day = form.filledOn.replaceAll('-', '')
   const Person = {
@@ -82,7 +85,7 @@ function decode(bytes: Buffer): string {
     try {
       return new TextDecoder(encoding, { fatal: true }).decode(bytes)
     } catch {
-      // The next encoding is tried.
+      // Try the next encoding.
     }
   }
   throw unreadable('文件的文字编码认不出来。', 'The file is in no known encoding.')
@@ -102,7 +105,7 @@ function textOf(within: Elements, name: string): string {
     .trim()
 }
 
-/** 197503, 19750312, 1975.3 and 1975年3月 are one month; anything else is kept as it was written. */
+/** Parses 197503, 19750312, 1975.3 or 1975年3月 as `1975-03`. Returns other text unchanged. */
 function monthOf(text: string): string {
   const [, year, month = ''] = /^(\d{4})[-./年]?(\d{1,2})(?:[-./月]?\d{1,2}日?|月)?$/.exec(text) ?? []
   const read = `${year}-${month.padStart(2, '0')}`
@@ -119,7 +122,7 @@ function parse(bytes: Buffer): Elements {
   if (bytes.length > mostBytes)
     throw unreadable('文件超过 8 MB，请换一张小一些的照片。', 'The file is larger than 8 MB; use a smaller photo.')
   const xml = decode(bytes)
-  // Entities are declared only there: without it no file is fetched and nothing grows.
+  // Entities can be declared only in a DOCTYPE, so rejecting it prevents external entities and entity expansion.
   if (/<!(DOCTYPE|ENTITY)/i.test(xml))
     throw unreadable('文件带有任免审批表不该有的声明（DOCTYPE）。', 'The file has a DOCTYPE, which no form has.')
   const broken = unreadable('这不是完整的 .lrmx 文件。', 'This is not a whole .lrmx file.')
@@ -132,7 +135,11 @@ function parse(bytes: Buffer): Elements {
   }
 }
 
-/** @param today the day of a form that names none @throws LRMX_UNREADABLE */
+/**
+ * Parses an `.lrmx` file.
+ * @param today the default for a form without a date
+ * @throws LRMX_UNREADABLE
+ */
 export async function readLrmx(bytes: Buffer, today: string): Promise<ApprovalForm> {
   const person = parse(bytes)
   const text = (name: string) => textOf(person, name)

@@ -1,4 +1,7 @@
-/** The Excel form as a real spreadsheet program prints it. Needs Debian's libreoffice-calc, poppler-utils and fonts-noto-cjk: `npm run test:office`. */
+/**
+ * Tests how LibreOffice prints the Excel form. Run with `npm run test:office`. Needs Debian's libreoffice-calc, poppler-utils and
+ * fonts-noto-cjk.
+ */
 import { execFileSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -10,18 +13,18 @@ import { type Box, layOut } from './layout.ts'
 
 const profile = mkdtempSync(join(tmpdir(), 'office-'))
 afterAll(() => rmSync(profile, { recursive: true }))
-/** An office's machine has a 宋体; here Noto Serif stands in, whose lines are the tallest. */
+/** Substitutes Noto Serif, which has the tallest lines, for the 宋体 font on office computers. */
 const env = { ...process.env, FONTCONFIG_FILE: join(profile, 'fonts.conf') }
 writeFileSync(
   env.FONTCONFIG_FILE,
   '<fontconfig><include>/etc/fonts/fonts.conf</include><alias binding="same"><family>宋体</family><prefer><family>Noto Serif CJK SC</family></prefer></alias></fontconfig>',
 )
-/** What was printed stays there, to be looked at. */
+/** The output is kept here for inspection. */
 const folder = 'test-results/office'
 
 const bare = (text: string) => text.replaceAll(/\s/g, '')
 
-/** Each page with its size and its words, where they stand. */
+/** Converts a workbook to PDF, and returns each page's size and its words with their positions. */
 function print(name: string, excel: Buffer) {
   mkdirSync(folder, { recursive: true })
   const file = join(folder, name)
@@ -48,7 +51,10 @@ function print(name: string, excel: Buffer) {
 type Word = ReturnType<typeof print>[number]['words'][number]
 const middle = ([from, to]: readonly [number, number]) => (from + to) / 2
 
-/** The program scales and centres the sheet: two labels, each in the middle of its cell, say how. */
+/**
+ * Maps printed coordinates to layout coordinates. LibreOffice scales and centres the sheet, so two centred labels serve as reference
+ * points.
+ */
 function scaleOf(axis: 'x' | 'y', labels: readonly string[], boxes: Box[], words: Word[]) {
   const [a, b] = labels.map((label) => {
     const box = boxes.find(({ text }) => text.includes(label))
@@ -69,7 +75,7 @@ const marks = [
 test.each([
   ['usual', usualForm],
   ['full', fullForm],
-])('the %s form has two A4 pages, every field in its order, and each text whole within its cell', async (name, content) => {
+])('the %s form prints on two A4 pages, with every field in order and each text inside its cell', async (name, content) => {
   const form = { ...content, photo: await portrait() }
   const pages = print(name, await formAsExcel(form, watermark))
   expect(pages.map(({ size }) => size)).toEqual([
@@ -80,7 +86,7 @@ test.each([
   for (const [n, { boxes }] of layOut(form, watermark).entries()) {
     const words = pages[n]?.words ?? []
     const [toX, toY] = [scaleOf('x', marks[n]?.x ?? [], boxes, words), scaleOf('y', marks[n]?.y ?? [], boxes, words)]
-    // Letters are one size tall; the rest of a line is air.
+    // Glyphs are one font size tall. The rest of the line height is blank.
     const isWithin = ({ x, y }: Word, box: Box) =>
       toX(x[0]) >= box.x - 1 &&
       toX(x[1]) <= box.x + box.width + 1 &&

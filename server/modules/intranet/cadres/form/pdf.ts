@@ -13,7 +13,7 @@ const page = { width: 595.28, height: 841.89 } as const
 export async function formAsPdf(form: ApprovalForm, watermark: string): Promise<Buffer> {
   assertNoTransaction('a paper')
   const letters = await fonts()
-  // A letter that no font has is spelt out, and needs its room.
+  // A character missing from all fonts is printed as replacement text, which needs more space.
   const sides = layOut(form, watermark, letters.spelt)
   const doc = new PDFDocument({
     size: [page.width, page.height],

@@ -1,8 +1,11 @@
-/** The photo of the form. */
+/** The portrait photo on the approval form. */
 import sharp from 'sharp'
 import { type Context, type Node, assertNoTransaction, put, sql, validationError } from '#platform'
 
-/** 35 by 49 mm at 300 dpi, drawn anew so that nothing but a picture is kept. Only a JPEG or PNG is opened at all. @throws DomainError FILE_NOT_READABLE */
+/**
+ * Re-encodes a photo as a 35 × 49 mm JPEG at 300 dpi, which drops everything but the pixels. Only JPEG and PNG input is decoded.
+ * @throws DomainError FILE_NOT_READABLE
+ */
 export async function asPortrait(bytes: unknown): Promise<Buffer> {
   assertNoTransaction('a picture')
   const refused = validationError(

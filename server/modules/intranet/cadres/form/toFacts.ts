@@ -1,4 +1,6 @@
-/** The facts in a form that came from elsewhere. A form is looser than a file: whatever is assumed or not taken is said. */
+/**
+ * Extracts facts from an imported form. A form is less structured than a file, so every assumption and skipped item is reported in a note.
+ */
 import type { importLrmx } from '#contract/intranet/dossier'
 import type { ReturnsOf } from '#contract/operation'
 import { type FactKind, factKinds } from '#contract/intranet/personnel'
@@ -10,7 +12,7 @@ import { type ApprovalForm, isMonth, periodOf } from './content.ts'
 type Read = ReturnsOf<typeof importLrmx>
 
 const dayIn = (month: string) => (isMonth(month) && month >= '1900' && month < '2200' ? `${month}-01` : '')
-/** The code of an option by its Chinese word; 汉 is 汉族. */
+/** Returns an option's code from its Chinese label. 汉 also matches 汉族. */
 const codeOf = (kind: FactKind, key: string, word: string) =>
   Object.entries(factForms[kind][key]?.options ?? {}).find(([, { zh }]) => zh === word || zh === `${word}族`)?.[0] ?? word
 
@@ -27,7 +29,10 @@ class Reading {
     this.notes.push({ zh: `没有导入，请手工补记：“${text}”。${why.zh}`, en: `Not taken; enter it by hand: “${text}”. ${why.en}` })
   }
 
-  /** @param text what the form said, for the note if it cannot be taken */
+  /**
+   * Adds a fact if it is valid, or else a note.
+   * @param text the form's original text, quoted in the note
+   */
   take(kind: FactKind, text: string, answers: Answers, from = this.today, until: string | null = null): void {
     const fault = Object.entries(factForms[kind])
       .map(([key, field]) => amissIn(key, field, answers, { today: this.today }))
@@ -36,7 +41,7 @@ class Reading {
     else this.facts.push({ kind, from, until, answers: given(factForms[kind], answers) })
   }
 
-  /** A month as its first day; other words are told. */
+  /** Converts a month to its first day. Other text produces a note. */
   day(month: string): string {
     if (month !== '' && dayIn(month) === '') this.leave(month)
     return dayIn(month)
@@ -83,7 +88,7 @@ const partsOf = (text: string, between: RegExp) =>
     .map((part) => part.trim())
     .filter((part) => part !== '' && part !== '无')
 
-/** An education takes its days from the line of the career that names its school; the other lines are offices. */
+/** Education takes its dates from the career line that names its school. The other lines become offices. */
 function readCareer(read: Reading, form: ApprovalForm): void {
   const lines = new Set(form.career)
   for (const [way, { education, degree, school, degreeSchool }] of [

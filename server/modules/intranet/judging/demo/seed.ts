@@ -1,4 +1,4 @@
-/** The demo: three reviewers of the province who have declared their units. Applications come from outside, by a package. */
+/** Demo data: three provincial reviewers who have declared their units. Applications arrive from the extranet in a package. */
 import { demoId, findNode } from '#modules/directory/organisations'
 import { type Context, insert, type Services } from '#platform'
 

@@ -1,4 +1,4 @@
-/** The civil servants of two units of the demo; years are counted back from this one, so that somebody is always due. */
+/** Demo civil servants of two units. Dates are relative to today, so that some actions are always due. */
 import { addFact, demoOffice, type NewFact, putFile } from '#modules/intranet/cadres'
 import { demoId } from '#modules/directory/organisations'
 import type { Context } from '#platform'
@@ -7,7 +7,7 @@ import type { Grade } from '#rules/grades'
 
 const letters: Readonly<Record<string, string>> = { E: 'EXCELLENT', C: 'COMPETENT', B: 'BASIC', N: 'UNDETERMINED' }
 
-/** Without a grade they are recruits. `years`: the assessments of the last three years, the oldest first. */
+/** A null grade marks a recruit. `years` has the assessment outcomes of the last three years, oldest first. */
 type Row = readonly [
   name: string,
   sex: 'MALE' | 'FEMALE',

@@ -1,4 +1,7 @@
-/** The demo: 金水河镇 has application books and a quota, so that an application written down there can go the whole way; and those of its roster who are on their way are here. */
+/**
+ * Demo data. Gives 金水河镇 application books and a quota, so that an admission there can be completed, and opens cases for candidates on
+ * its roster.
+ */
 import { demoId, findNode } from '#modules/directory/organisations'
 import { type Context, insert, Scope, type Services, sql } from '#platform'
 import { addDays, dayOf } from '#rules'
@@ -13,7 +16,7 @@ export async function seed(ctx: Context, services: Services): Promise<void> {
   const year = today.slice(0, 4)
   await setBooks(ctx, township, { first: `${year}000001`, last: `${year}000012`, kept: true })
   await ctx.query(insert('admission.quota', { county: township.county, organisationId: township.id, year: Number(year), planned: 12 }))
-  // None whose probation is about to end: nothing is late, and nothing waits for the committee.
+  // Skip candidates whose probation ends soon, so that the demo has no overdue steps and no committee tasks.
   const onTheWay = await ctx.query(sql<{ memberId: string }>`
     select id as "memberId" from members.member m where county = ${township.county} and ${new Scope(township.path).covers(sql`m.path`)} and ${isOnTheWay}
       and (stage = 'ACTIVIST' or (stage = 'PROBATIONARY' and joined_on > ${addDays(today, -300)})) and born_on < ${addDays(today, -20 * 366)} order by id`)

@@ -1,10 +1,10 @@
-/** The demo's members were put in without a ledger: their last years get one, and 金平县 has locked last year. */
+/** Demo data. Adds recent change-ledger rows for the demo members, who were inserted without them, and locks last year for 金平县. */
 import { demoId, findNode } from '#modules/directory/organisations'
 import { type Context, sql } from '#platform'
 import { dayOf, yearEnd } from '#rules'
 import { lock } from '../lock.ts'
 
-/** As far back as the page offers. */
+/** The number of past years that the statistics page offers. */
 const yearsBack = 6
 
 export async function seed(ctx: Context): Promise<void> {

@@ -1,6 +1,6 @@
 /**
- * The demo: everybody whose file says that they are away is registered, most to Kunming's committee for floating members, with a year of
- * taking part there. 张绍明 has been there for ten years.
+ * Demo data: registers the members whose file says that they are away. Most are hosted by Kunming's committee for floating members and have
+ * a year of participation there. 张绍明 has been there for ten years.
  */
 import { createHash, randomUUID } from 'node:crypto'
 import { segmentKinds } from '#contract/party-life/meetings'
@@ -11,7 +11,7 @@ import { type Context, insert, type Node, type Services } from '#platform'
 import { addDays, addMonths, addYears, dayOf, type FloatAction, floatClocks, type FloatSide, type FloatState, passValidUntil } from '#rules'
 import { addKey } from '../keys.ts'
 
-/** In 隔界村 everybody is expected. */
+/** 隔界村 gets no registrations, so that all its members are expected at its gatherings. */
 const village = demoId('branch', '隔界村')
 const homeOfTheFloating = demoId('branch', '530602104206', '1')
 const town = demoId('committee', '530602104000')
@@ -20,7 +20,7 @@ const kunming = demoId('floating', 'committee')
 const ofZhaotong = demoId('branch', '昭通驻昆流动党员')
 const ofJinping = demoId('branch', '昆明流动党员')
 
-/** Where people say they went, as codes. */
+/** Area codes of the destinations in the members' files. */
 const places: Record<string, string> = {
   昆明市西山区: '530112',
   昆明市官渡区: '530111',
@@ -30,20 +30,20 @@ const places: Record<string, string> = {
   浙江省义乌市: '330782',
 }
 
-/** A number below `most` that is always the same for the same words. */
+/** Returns a deterministic pseudo-random integer below `most`, derived from `words`. */
 const chance = (most: number, ...words: string[]): number => createHash('sha256').update(words.join(' ')).digest().readUInt32BE() % most
 
 type Person = Awaited<ReturnType<typeof listAway>>[number]
-/** In the order in which they need each other. */
+/** Tables in foreign-key order. */
 const planting = ['floating.registration', 'floating.entry', 'floating.pass', 'floating.participation'] as const
 type Planted = Record<(typeof planting)[number], Readonly<Record<string, unknown>>[]>
 
 interface Place {
-  /** The committee for floating members that took them in. */
+  /** The committee for floating members that hosts the member. */
   host: Node
-  /** Where they take part. */
+  /** The branch where the member takes part. */
   branch: Node
-  /** What this branch has on record. */
+  /** That branch's confirmed gatherings. */
   held: Awaited<ReturnType<typeof heldAt>>
   issuer: { id: string; name: string } | undefined
   contact: { memberId: string; name: string } | undefined
@@ -80,7 +80,7 @@ export async function seed(ctx: Context, { secrets }: Services): Promise<void> {
 
 const latest = (one: string, other: string) => (one > other ? one : other)
 
-/** Whoever went to Kunming has mostly found a host; others are on the way, a few have moved. */
+/** Picks a registration state. Most members in Kunming have a host; the others have not reported in yet, and a few have moved. */
 function stateOf(memberId: string, areaCode: string): FloatState {
   const of = chance(100, memberId, 'state')
   const shares: [below: number, state: FloatState][] = areaCode.startsWith('5301')
@@ -98,7 +98,7 @@ function stateOf(memberId: string, areaCode: string): FloatState {
   return shares.find(([below]) => of < below)?.[1] ?? 'REGISTERED_OUT'
 }
 
-/** Where members are welcome in Kunming. */
+/** Builds the host places in Kunming. */
 const welcoming = (host: Node, zhaotong: Node, jinping: Node) =>
   [
     {
@@ -127,7 +127,7 @@ const welcoming = (host: Node, zhaotong: Node, jinping: Node) =>
 const reasons = ['WORK', 'WORK', 'WORK', 'BUSINESS', 'FAMILY', 'JOB_SEEKING'] as const
 const units = ['建筑公司', '物流园', '电子厂', '餐饮店', '服装厂', '家政公司']
 
-/** One person's absence: the registration, its history, the pass and what they took part in. */
+/** Builds the rows for one absence: registration, history, pass and participations. */
 function plant(person: Person, { host, branch, held, issuer, contact }: Place, n: number, today: string): Planted {
   const { county, memberId, name, phoneMasked, organisationId, path, destination } = person
   const areaCode = places[destination] ?? '530112'
@@ -170,7 +170,7 @@ function plant(person: Person, { host, branch, held, issuer, contact }: Place, n
   const lastTookPartOn = parts.findLast(({ attendance }) => attendance === 'PRESENT')?.onDay ?? null
   const facts = {
     county,
-    // Whoever has not come to anything yet does not take part yet.
+    // A member stays ASSIGNED until their first attendance.
     state: meant === 'PARTICIPATING' && lastTookPartOn === null ? ('ASSIGNED' as const) : meant,
     outOn,
     expectedBackOn: null,
@@ -185,7 +185,7 @@ function plant(person: Person, { host, branch, held, issuer, contact }: Place, n
     lastTookPartOn,
     lostSince: null,
   }
-  // Of those who have just registered the branch still names somebody.
+  // Newly registered members have no contact person yet.
   const named = meant === 'REGISTERED_OUT' ? undefined : contact
   const step = (action: FloatAction, side: FloatSide, byName: string, onDay: string | null) =>
     onDay === null ? [] : [{ ...whose, id: randomUUID(), action, onDay, side, byName, contentHash: Buffer.alloc(0) }]
@@ -239,7 +239,7 @@ function plant(person: Person, { host, branch, held, issuer, contact }: Place, n
   }
 }
 
-/** What a branch has on record of the last year that its members come to, with the day and the valid kinds. */
+/** Lists a branch's confirmed gatherings of the last year with their dates and valid kinds. Omits committee meetings. */
 async function heldAt(ctx: Context, branch: Node, today: string) {
   const segments = await heldSegments(ctx, branch.county, [branch.id], addMonths(today, -12), today)
   const counting = segments.filter(({ valid, kind }) => valid && kind !== 'COMMITTEE_MEETING')

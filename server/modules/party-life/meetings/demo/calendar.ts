@@ -1,4 +1,4 @@
-/** Which gatherings each branch of the demo held, missed or has before it, and who came: fourteen months, the same on every machine. */
+/** Generates fourteen months of held, missed and upcoming gatherings with attendance for each demo branch. Deterministic. */
 import { addDays, addMonths, dayOf, SeededRandom } from '#rules'
 import type { State } from '../states.ts'
 import type { DemoBranch, DemoGathering, Kind } from './gathering.ts'
@@ -7,20 +7,20 @@ import { cancelReasons, committees, generals, lateReasons, lectures, themes, typ
 
 /** Calendar months before the present one. */
 export const monthsBack = 13
-/** Gatherings so many days ahead are planned, and so many already announced. */
+/** How many days in advance gatherings are planned and announced. */
 const plannedAhead = 12
 const announcedAhead = 5
-/** Longer than any of them lasts: what is confirmed has ended. */
+/** Longer than any demo gathering, so that a confirmed one has always ended. */
 const recordedAfterMinutes = 150
 
-/** How far back the records of a branch reach, and how many of a thousand gatherings it misses or records late. */
+/** How many months of records a branch has, and how many gatherings per thousand it misses or records late. */
 export interface Ways {
   months: number
   missed: number
   late: number
 }
 
-/** Everything of one branch, oldest first. */
+/** Generates a branch's gatherings, oldest month first. */
 export function gatheringsOf(branch: DemoBranch, now: Date, ways: Ways = { months: monthsBack, missed: 45, late: 18 }): DemoGathering[] {
   const dice = new SeededRandom(`${branch.id} gatherings`)
   const today = dayOf(now)
@@ -46,7 +46,7 @@ export function gatheringsOf(branch: DemoBranch, now: Date, ways: Ways = { month
   return found
 }
 
-/** What stays the same in a branch: its fixed day, its hours, and whether it holds the general meeting on the theme day. */
+/** Picks a branch's fixed days and times, and whether it holds the general meeting on the theme day. */
 function habitsOf(branch: DemoBranch, dice: SeededRandom) {
   const rural = branch.name.includes('村')
   return {
@@ -88,7 +88,7 @@ function inMonth(branch: DemoBranch, habits: ReturnType<typeof habitsOf>, month:
 
 const minutesBetween = (from: number, until: number) => (until - from) / 60_000
 
-/** The gathering as it stands now; undefined when it was missed or lies too far ahead. */
+/** Builds a gathering in its current state. Returns undefined if it was missed or is too far in the future. */
 function hold(
   branch: DemoBranch,
   kinds: readonly Kind[],

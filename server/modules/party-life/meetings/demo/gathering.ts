@@ -1,4 +1,4 @@
-/** What a gathering of the demo is made of, before it is written. */
+/** In-memory types of demo gatherings, before they are inserted. */
 import type { z } from 'zod'
 import type { attendanceStates, gatheringModes, leaveReasons, Resolution, segmentKinds } from '#contract/party-life/meetings'
 import type { State } from '../states.ts'
@@ -40,9 +40,9 @@ export interface DemoGathering {
   kinds: readonly Kind[]
   title: string
   minutes: string
-  /** Start as planned and in fact, ISO 8601. */
+  /** Planned and actual start, ISO 8601. */
   start: string
-  /** How long, in minutes. */
+  /** Duration in minutes. */
   lasts: number
   mode: (typeof gatheringModes)[number]
   place: string

@@ -1,9 +1,9 @@
-/** Who came to a gathering of the demo, and why the others did not. */
+/** Generates attendance and leave reasons for demo gatherings. */
 import type { SeededRandom } from '#rules'
 import type { State } from '../states.ts'
 import type { Answer, DemoBranch, DemoPerson } from './gathering.ts'
 
-/** He works at a building site this month and cannot come: the story of the member far from home begins with that. */
+/** This member is on leave this month to work at a building site. The floating member demo starts from that. */
 const leaving = '龙正华'
 
 export const withLeave = (roll: readonly Answer[], isThisMonth: boolean): Answer[] =>
@@ -13,7 +13,7 @@ export const withLeave = (roll: readonly Answer[], isThisMonth: boolean): Answer
       : answer,
   )
 
-/** At a gathering of `few` less than half of those with a vote do, and the record says so. */
+/** Generates a gathering's attendance. With `few`, only about 30% attend, so the quorum is usually missed. */
 export function rollOf(
   expected: readonly DemoPerson[],
   branch: DemoBranch,

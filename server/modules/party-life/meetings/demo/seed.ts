@@ -1,4 +1,4 @@
-/** Fourteen months of organisational life for the demo, set-based: the calendar decides, PostgreSQL writes. */
+/** Seeds fourteen months of demo gatherings. `calendar.ts` generates them, and they are inserted in bulk. */
 import { rostersWithin } from '#modules/directory/members'
 import { demoId, findNode, type Kind as OrganisationKind, listNodes, seatsOf } from '#modules/directory/organisations'
 import { type Context, Scope, sql } from '#platform'
@@ -10,11 +10,11 @@ import { writeGatherings } from './writing.ts'
 
 const holders: readonly OrganisationKind[] = ['BRANCH', 'FLOATING_ORG']
 const village = demoId('branch', '隔界村')
-/** A neighbour of the village, whose meeting is going on while the demo is looked at. */
+/** A branch near the village that has a gathering in progress when the demo is created. */
 const neighbour = demoId('branch', '532530102201', '2')
-/** Home of the member who works in Kunming: his attendance is kept for the whole time. */
+/** Home branch of the member who works in Kunming. It gets attendance rows for the whole period. */
 const homeOfTheFloating = demoId('branch', '530602104206', '1')
-/** Everywhere else names are kept for so many days; the counts are kept for ever. */
+/** Other branches get attendance rows for this many recent days only. Older gatherings have only counts. */
 const namedDays = 31
 const branchesAtOnce = 120
 
@@ -36,7 +36,10 @@ export async function seed(ctx: Context): Promise<void> {
   await addAmendment(ctx)
 }
 
-/** The highway bureau assesses its offices: their records reach back to the beginning of last year, and some offices take more care than others. */
+/**
+ * Returns the profile of a highway office's branch. The bureau assesses these offices, so their records start in January of last year and
+ * vary in quality.
+ */
 function waysOf({ path }: DemoBranch, highways: string, now: Date): Ways | undefined {
   if (!path.startsWith(highways)) return undefined
   const office = new SeededRandom(path.slice(0, path.indexOf('/', highways.length)))
@@ -49,7 +52,7 @@ function historyOf(branch: DemoBranch, now: Date, ways: Ways | undefined): DemoG
   return branch.id === neighbour ? [...history.filter(({ state }) => state !== 'IN_PROGRESS'), goingOn(branch, now)] : history
 }
 
-/** Begun twenty-five minutes ago, whenever the demo is made. */
+/** Builds a gathering that started 25 minutes before the demo is created. */
 function goingOn(branch: DemoBranch, now: Date): DemoGathering {
   const start = new Date(now.getTime() - 25 * 60_000).toISOString()
   return {
@@ -75,7 +78,7 @@ function goingOn(branch: DemoBranch, now: Date): DemoGathering {
   }
 }
 
-/** Branches with at least two people: one records, another confirms. */
+/** Loads the branches that have at least two members: one to record and one to confirm. */
 async function demoBranches(ctx: Context): Promise<DemoBranch[]> {
   const province = await findNode(ctx, demoId('committee', '530000000000'))
   if (province === undefined) throw new Error('the organisations of the demo come before its meetings')
@@ -100,7 +103,7 @@ async function demoBranches(ctx: Context): Promise<DemoBranch[]> {
   })
 }
 
-/** One correction after confirmation, so that it can be seen what becomes of the old text. */
+/** Adds one amendment, to show how the old text stays visible. */
 async function addAmendment(ctx: Context): Promise<void> {
   await ctx.query(sql`
     with first as (

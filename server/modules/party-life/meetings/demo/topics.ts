@@ -1,4 +1,4 @@
-/** What the branches of the demo met about: one theme for each month, what a committee and a general meeting usually take up. */
+/** Titles and minutes of demo gatherings: monthly theme days, committee meetings and general meetings. */
 
 export interface Topic {
   title: string

@@ -1,4 +1,4 @@
-/** The history of 隔界村: told in its own words, with this quarter's general meeting still to be held. */
+/** Builds the gatherings of 隔界村 from its own detailed texts. This quarter's general meeting has not been held yet. */
 import { demoId } from '#modules/directory/organisations'
 import { addDays, addMonths, dayOf, headsOf, judgeVote } from '#rules'
 import { monthsBack } from './calendar.ts'
@@ -7,7 +7,7 @@ import { type Told, villageCommittees, villageGenerals, villageThemes, villageYe
 
 const [evening, night] = ['19:30', '20:30']
 
-/** Everything of the village, oldest first. */
+/** Builds all gatherings of the village, oldest month first. */
 export function villageGatherings(branch: DemoBranch, now: Date): DemoGathering[] {
   const today = dayOf(now)
   const upcoming = addDays(today, 2)
@@ -35,7 +35,7 @@ export function villageGatherings(branch: DemoBranch, now: Date): DemoGathering[
 const at = (month: string, day: number, time: string) => `${addDays(month, day - 1)}T${time}:00+08:00`
 function taken(list: readonly Told[], n = 0): Told {
   const told = list[n % list.length]
-  if (told === undefined) throw new Error('nothing is told')
+  if (told === undefined) throw new Error('the list of demo gathering texts is empty')
   return told
 }
 const themeOf = (day: string) => taken(villageThemes, Number(day.slice(5, 7)) - 1)
@@ -43,7 +43,7 @@ const themeKinds = (day: string): readonly Kind[] =>
   ['04', '07'].includes(day.slice(5, 7)) ? ['THEME_DAY', 'PARTY_LECTURE'] : ['THEME_DAY']
 const quarterOf = (day: string) => Math.floor((Number(day.slice(5, 7)) - 1) / 3)
 
-/** In the middle month of each quarter before this one. The last of them had too few at first, and was held again a week later. */
+/** Builds the general meeting in the middle month of each past quarter. The latest one misses the quorum and is repeated a week later. */
 function generals(branch: DemoBranch, month: string, today: string): DemoGathering[] {
   const thisQuarter = `${today.slice(0, 4)}-${String(quarterOf(today) * 3 + 1).padStart(2, '0')}-01`
   if (Number(month.slice(5, 7)) % 3 !== 2 || month >= thisQuarter) return []

@@ -1,13 +1,13 @@
-/** What was said in 隔界村, month by month: a village of 305 people and eleven members, a stream away from the border. */
+/** Demo record texts for 隔界村, a border village with 305 residents and eleven party members. */
 import type { leaveReasons } from '#contract/party-life/meetings'
 
 type Pair = readonly [string, string]
 
 export interface Told {
   title: string
-  /** Title and what came of it. */
+  /** Pairs of agenda title and outcome. */
   agenda: readonly Pair[]
-  /** Who said what. */
+  /** Pairs of speaker name and summary. */
   gists: readonly Pair[]
   minutes: string
   away: readonly (readonly [name: string, reason: (typeof leaveReasons)[number]])[]
@@ -15,7 +15,10 @@ export interface Told {
   resolved: string | undefined
 }
 
-/** Records as they are written below: a title, then a line for each item, speech, leave and decision; an empty line between two. */
+/**
+ * Parses the texts below. A record is a title followed by one line per agenda item, speech, leave or resolution. A blank line separates
+ * records.
+ */
 const read = (text: string): Told[] =>
   text
     .trim()
@@ -131,7 +134,7 @@ export const villageThemes = read(`
 记录 六件实事：路灯、猪圈搬迁、补贴代办、界河林、老人体检办成；饮水管更换完成一半，列为明年第一件。
 `)
 
-/** 支委会; taken in turn. */
+/** 支委会, used in rotation. */
 export const villageCommittees = read(`
 支委会：研究巡边排班和本月主题党日
 议题 巡边排班：两人一组，七天一轮。

@@ -1,4 +1,4 @@
-/** Writes many gatherings of the demo with one statement, whole: segments with their verdicts, and attendance where names are kept. */
+/** Inserts many demo gatherings in one statement, with their segments, verdicts and optional attendance rows. */
 import { demoId } from '#modules/directory/organisations'
 import { type Context, sql } from '#platform'
 import { nationalDefault, type Heads, headsOf, verdictOn } from '#rules'
@@ -6,7 +6,7 @@ import type { DemoBranch, DemoGathering, DemoPerson } from './gathering.ts'
 
 type Verdict = Omit<ReturnType<typeof verdictOn>, 'segmentId'>
 
-/** Verdicts by what they depend on: few different ones are pronounced many thousand times. */
+/** Verdicts cached by input, because a few distinct ones repeat thousands of times. */
 const pronounced = new Map<string, Verdict>()
 
 function verdictFor(kind: Verdict['kind'], counted: Heads): Verdict {
@@ -24,7 +24,7 @@ function verdictFor(kind: Verdict['kind'], counted: Heads): Verdict {
 const isSettled = ({ state }: DemoGathering) => state === 'CONFIRMED' || state === 'ARCHIVED'
 const accountOf = (person: DemoPerson) => demoId('account', person.memberId)
 
-/** @param named whether the names of this gathering are kept */
+/** @param hasAttendanceRows whether to insert attendance rows for a gathering */
 export function writeGatherings(
   ctx: Context,
   branches: readonly DemoBranch[],

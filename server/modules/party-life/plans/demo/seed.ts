@@ -1,4 +1,4 @@
-/** The demo: the fixed days of 隔界村, the market of 金水河, and kits of the town for this month and the next. */
+/** Demo data: the recurring gathering of 隔界村, the market days of 金水河, and the town's kits for this month and the next. */
 import type { z } from 'zod'
 import type { KitInput } from '#contract/party-life/plans'
 import { demoId, findNode } from '#modules/directory/organisations'

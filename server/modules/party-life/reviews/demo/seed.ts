@@ -1,4 +1,4 @@
-/** The demo: 隔界村 has closed the review of last year and prepares this one, with promises, talks and a list of what is put right. */
+/** Demo data: 隔界村 has closed last year's review and is preparing this year's. Also adds pledges, talks and rectification items. */
 import { openWithPast, type Past } from '#modules/core/cases'
 import { heldSegments } from '#modules/party-life/meetings'
 import { type RosterMember, rosterOf } from '#modules/directory/members'
@@ -8,7 +8,7 @@ import { addDays, dayOf, versionOf } from '#rules'
 import { assessments, closed, onProbation, opinions, promises, underWay } from './texts.ts'
 import { type Grade, noVotes, type Votes } from '../read.ts'
 
-/** Of last year's voters, those who voted on a phone. */
+/** Number of members who voted by phone last year. */
 const phoneVoters = 6
 
 interface Village {
@@ -41,14 +41,14 @@ export async function seed(ctx: Context, services: Services): Promise<void> {
   await makePromises(ctx, village, services)
 }
 
-/** A third of the full members at most are 优秀, one who is away is 基本合格. */
+/** Picks a grade: 优秀 for at most a third, 基本合格 for the last member, and 合格 for the rest. */
 function gradeOf(member: RosterMember, n: number, members: readonly RosterMember[]): Grade | null {
   if (member.probationary) return null
   if (n < Math.floor(members.length / 3)) return 'EXCELLENT'
   return n === members.length - 1 ? 'BASICALLY_QUALIFIED' : 'QUALIFIED'
 }
 
-/** So many votes that most agree with the grade. */
+/** Distributes `cast` votes so that most match the grade. */
 function votes(grade: Grade | null, cast: number): Votes {
   if (grade === null) return noVotes()
   const other = grade === 'EXCELLENT' ? 'QUALIFIED' : 'EXCELLENT'
@@ -117,7 +117,7 @@ async function reviewInPreparation(ctx: Context, { branch, members, today, year 
   await ctx.query(insert('reviews.person', people))
 }
 
-/** The committee has talked with each other, and with most of the members; some members with each other. */
+/** Seeds talks among committee members, between them and most members, and between some members. */
 async function talks(ctx: Context, { branch, members, committee, today, year }: Village): Promise<void> {
   const leaders = members.filter(({ memberId }) => committee.has(memberId))
   const others = members.filter(({ memberId }) => !committee.has(memberId))
@@ -150,7 +150,7 @@ async function talks(ctx: Context, { branch, members, committee, today, year }: 
   await ctx.query(insert('reviews.talk', held))
 }
 
-/** A step as it was taken in the branch; `of` tells one case from another. */
+/** Returns a builder for the past steps of a case. Its argument makes the step ids unique per case. */
 const pastStep =
   (of: string) =>
   (step: string, side: string, on: string, byName: string, answers: Past['answers']): Past => ({
@@ -166,7 +166,7 @@ const pastStep =
 
 const named = ({ memberId, name }: RosterMember) => ({ memberId, name })
 
-/** Of last year's list two items are verified, one is under way, one waits to be verified. */
+/** Seeds last year's rectification items: two verified, one in progress and one awaiting verification. */
 async function rectifications(
   ctx: Context,
   { branch, members, secretary, recorder, today, lastYear }: Village,
@@ -202,7 +202,7 @@ async function rectifications(
   }
 }
 
-/** Promises of this year; the first is kept already. */
+/** Seeds this year's pledges. The first is already fulfilled. */
 async function makePromises(ctx: Context, { branch, members, year, today }: Village, services: Services): Promise<void> {
   for (const [n, member] of members.slice(0, promises.length).entries()) {
     const text = promises[n]

@@ -1,4 +1,4 @@
-/** What people of 隔界村 wrote, promised and were told. In the order of the roster; where there are fewer words than people they begin again. */
+/** Demo texts for the reviews of 隔界村. They are assigned in roster order and repeat if there are more members than texts. */
 export const assessments = [
   '一年来坚持参加组织生活，护边、护林没有缺过班。不足是学习不够系统，遇到新政策讲不清楚。明年每月给群众讲一次政策。',
   '支部活动都参加了，外出务工期间用手机补学。不足是和群众谈心少，今后每季度至少走访五户。',

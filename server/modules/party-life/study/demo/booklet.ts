@@ -1,11 +1,11 @@
-/** A booklet of one page for the demo, with its text selectable. */
+/** Generates a one-page demo PDF with selectable text. */
 import { createRequire } from 'node:module'
 import Paper from 'pdfkit'
 import { assertNoTransaction } from '#platform'
 
 export async function booklet(title: string, text: string): Promise<Buffer> {
   assertNoTransaction('a booklet')
-  // Without a date of its own, so that the same demo is the same file.
+  // A fixed creation date makes the file reproducible.
   const paper = new Paper({ size: 'A5', margin: 40, info: { Title: title, CreationDate: new Date(0) } })
   const chunks: Buffer[] = []
   paper.on('data', (chunk: Buffer) => chunks.push(chunk))

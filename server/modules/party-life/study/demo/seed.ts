@@ -1,4 +1,4 @@
-/** The demo: a few packs with real content, and what 金水河镇 studied together since the beginning of last year. */
+/** Demo data: a few study packs with content, and the collective study of 金水河镇 since the start of last year. */
 import type { z } from 'zod'
 import type { Part, StudyItem } from '#contract/party-life/study'
 import { type HeldSegment, heldSegments } from '#modules/party-life/meetings'
@@ -14,7 +14,7 @@ type Parts = z.output<typeof Part>[]
 type Items = z.output<typeof StudyItem>[]
 
 const borderTown = demoId('committee', '532530102000')
-/** The town's administrator, whose files they are. */
+/** The town's administrator, who owns the files. */
 const publisher = demoId('account', '19900000031')
 const packId = (name: string) => demoId('pack', name)
 const branches: readonly OrganisationKind[] = ['BRANCH']
@@ -90,7 +90,7 @@ async function addPacks(ctx: Context, { files }: Services): Promise<void> {
   }
 }
 
-/** What is studied at which kind of gathering, in turn. */
+/** Study topics for each kind of gathering, used in rotation. */
 const studied: Partial<Record<HeldSegment['kind'], readonly { title: string; pack?: string; minutes: number }[]>> = {
   THEME_DAY: [
     { title: '守边护林，每天走一遍', pack: 'border', minutes: 60 },

@@ -1,8 +1,8 @@
-/** A minute of quiet bell tones as a WAV file, made by arithmetic: something to play that belongs to nobody. */
+/** Synthesises a minute of quiet bell tones as a WAV file, so that the demo has copyright-free audio. */
 
 const perSecond = 8000
 const seconds = 60
-/** 宫商角徵羽, in hertz; silence between them. */
+/** Notes of the pentatonic scale (宫商角徵羽), in hertz. Each fades out before the next. */
 const notes = [262, 294, 330, 392, 440, 392, 330, 294]
 
 export function bells(): Buffer {

@@ -1,4 +1,4 @@
-/** What the demo's packs say. All of it is invented for the demo and says so; no document is quoted. */
+/** Texts of the demo packs. They are invented, are labelled as such, and quote no official document. */
 
 const marked = '（这是演示内容，由本项目编写，不是正式学习材料。）'
 

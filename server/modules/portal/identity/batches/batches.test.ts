@@ -90,7 +90,7 @@ test('the proposer cannot approve, another county sees nothing, and a rejected b
   expect(await holdersAt('乙村党支部')).toEqual([])
 })
 
-test('every separation of a single grant holds per row', async () => {
+test('each row is checked against the same rules as a single grant', async () => {
   const { results } = await propose(township, [
     post('李镇', '13800000001'),
     post('赵安', '13800000003'),
@@ -108,7 +108,7 @@ test('every separation of a single grant holds per row', async () => {
   expect(both.results.map(({ outcome }) => outcome)).toEqual(['added', 'failed'])
 })
 
-test('a post that became impossible while the batch waited fails alone', async () => {
+test('a row that became invalid while the batch was pending fails, and the others are granted', async () => {
   const { id } = await propose(township, [post('冯一', '13900000031'), post('冯二', '13900000032')])
   await testApp.signIn('AUDITOR', '甲县委', { name: '冯一', phone: '13900000031' })
   await approve(security, id)
@@ -130,7 +130,7 @@ test('undo removes unused posts, keeps those in use, and lets the same people be
   expect((await security.call(listPostBatches, { query: { state: 'WITHDRAWN' } })).items.map((batch) => batch.id)).toEqual([second.id])
 })
 
-test('a batch of several portions is granted whole', async () => {
+test('a batch larger than one chunk is granted completely', async () => {
   const { id } = await propose(
     township,
     Array.from({ length: 1100 }, (_, n) => post(`党员${n}`, `137${String(n).padStart(8, '0')}`)),

@@ -13,7 +13,7 @@ export interface PostProposal {
   name: string
   /** Eleven digits. */
   phone: string
-  /** Without it, the one member in scope who has this name and number is meant, if there is one. */
+  /** If absent, the proposal is linked to the member in scope with this name and phone number, provided there is exactly one. */
   memberId?: string | null
 }
 
@@ -24,7 +24,7 @@ export interface ProposalResult {
   message: Words | null
 }
 
-/** A result together with the person whom the proposal means. */
+/** A result with the account and member record that the proposal refers to. */
 export interface CheckedProposal extends ProposalResult {
   holder: Holder
   member: MemberLink | undefined
@@ -65,7 +65,7 @@ const messages = {
   },
 }
 
-/** Why this post cannot propose that role at that node; undefined when it can. Nobody proposes a post above their own. */
+/** Returns why this post cannot propose the role at the node, or undefined if it can. A user cannot propose a post above their own. */
 export function findProposerProblem(post: Post, { node, role }: Pick<PostProposal, 'node' | 'role'>): Words | undefined {
   if (!node.path.startsWith(post.node.path)) return { zh: `${node.name}不在您的管理范围内。`, en: `${node.name} is outside your scope.` }
   if (post.role === 'SECURITY_ADMIN') return undefined

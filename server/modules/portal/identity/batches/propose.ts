@@ -35,7 +35,7 @@ async function check(ctx: Context, services: Services, proposals: readonly PostP
 
 const toResult = ({ outcome, message }: CheckedProposal): ProposalResult => ({ outcome, message })
 
-/** Says what `addPostProposals` would do, one result per proposal, and writes nothing. */
+/** Dry run of `addPostProposals`: returns one result per proposal and writes nothing. */
 export async function checkPostProposals(ctx: Context, services: Services, proposals: readonly PostProposal[]): Promise<ProposalResult[]> {
   return (await check(ctx, services, proposals, null)).map(toResult)
 }

@@ -20,7 +20,7 @@ const nodeName = (table: 'b' | 'p') => sql<string>`coalesce(
 export const isProposer = (ctx: Context) =>
   sql<boolean>`exists (select from platform.account a where a.id = ${ctx.account.id} and ${isOneOf({ accounts: sql`array[b.proposer_id]` })})`
 
-/** Does a row name the caller? As in `isOneOf`, a namesake counts unless both have a member record that tells them apart. */
+/** Checks whether a row refers to the caller. As in `isOneOf`, the same name counts unless the two have different member records. */
 export function namesCaller({ account }: Context, person: { isCallersAccount: boolean; name: string; memberId: string | null }): boolean {
   if (person.isCallersAccount) return true
   return person.memberId !== null && account.subjectId !== null ? person.memberId === account.subjectId : person.name === account.name

@@ -23,7 +23,7 @@ export const smsJob = ({ hierarchy, outgoing, secrets }: Services): Job => ({
       select distinct on (a.id) a.id as account_id, a.phone_sealed, sent.role, sent.node_id
       from sent join platform.account a on a.id = sent.account_id order by a.id, sent.position`)
     const nodes = await hierarchy.findAll(ctx, new Set(rows.map(({ nodeId }) => nodeId)))
-    // Without a provider the notice in the app is all; a message weeks later would only confuse.
+    // Without an SMS provider, only the in-app notification is sent. A message weeks later would confuse the holder.
     const recipients = (await outgoing.canSend(ctx)) ? rows : []
     for (const { phoneSealed, role, nodeId } of recipients) {
       const node = nodes.get(nodeId)

@@ -1,4 +1,4 @@
-/** Takes proposals back when their import is undone. */
+/** Withdraws proposals when their import is undone. */
 import { apart, type Role } from '#contract/roles'
 import type { Words } from '#contract/vocabulary'
 import { type Context, deleteNotifications, relation, type Services, sql, retractNotifications } from '#platform'

@@ -1,11 +1,11 @@
-/** The people offered on the sign-in page of the demo, in the order of the stories. */
+/** The users on the demo's sign-in page, grouped by scenario. */
 import { agencyId } from '#modules/directory/agencies'
 import type { Role } from '#contract/roles'
 import { demoId } from '#modules/directory/organisations'
 
 /**
- * Each story with its people in the order in which they act: telephone, name, organisation and post in words, what this person would do. Whoever works at an
- * office or looks after the machine has a role and a place beside (the names of `demoId`, or an agency), and the console as their face unless another is named.
+ * Each block is a scenario title, then its users in order of appearance: `phone | name | post label | description | role and node | front
+ * end`. The last two are optional. The node is given as `demoId` arguments or as an agency. Users with a role default to the console.
  */
 const tales = `
 边境村里开一次党员大会
@@ -115,8 +115,8 @@ export const told: readonly Told[] = tales
   })
 
 /**
- * Who is offered after the highway bureau's administrator: of these offices the secretary, or a member to invite as an expert. They are invented with the
- * other members, so their names are not written down.
+ * Users listed after the highway bureau's administrator: one office's secretary, and members to invite as experts. Their names are
+ * generated with the other demo members.
  */
 export const ofHighways: readonly (Pick<Told, 'story' | 'face'> & { office: string; role: Role })[] = (
   [
@@ -128,7 +128,7 @@ export const ofHighways: readonly (Pick<Told, 'story' | 'face'> & { office: stri
   ] as const
 ).map(([area, role, face, story]) => ({ office: demoId('highways', area), role, face, story }))
 
-/** Members of other places whose own account the stories need; only they get one there. */
+/** A branch outside 金水河镇. Only the members that the scenarios need get an account. */
 const homeOfTheFloating = demoId('branch', '530602104206', '1')
 export const storyTellers: readonly { branch: string; phone: string }[] = [
   { branch: homeOfTheFloating, phone: '19900000021' },

@@ -1,4 +1,4 @@
-/** Accounts of the demo: everybody in the branches of 金水河镇, and the people of the stories. All numbers are nobody's. */
+/** Creates demo accounts for all members in 金水河镇 and for the scenario users. All phone numbers are fictional. */
 import { welcomeGuests } from '#modules/party-life/floating'
 import { askConfirmers } from '#modules/party-life/meetings'
 import { listPhones, memberWith } from '#modules/directory/members'
@@ -12,12 +12,12 @@ import { ofHighways, storyTellers, told } from './data.ts'
 const borderTown = demoId('committee', '532530102000')
 const since = '2024-01-01'
 
-/** Posts given in the same moment are listed by id: `first` comes before every other. */
+/** Posts granted at the same time sort by id, so `first` selects an id that sorts first. */
 const postId = (first: boolean, ...names: string[]) => `${first ? '0' : 'f'}${demoId('post', ...names).slice(1)}`
 
 export async function seed(ctx: Context, services: Services): Promise<void> {
   const [assessing] = await Promise.all([addHighways(ctx, services), addMembers(ctx, services), addOfficers(ctx, services)])
-  // Residents hold no post and belong to nothing.
+  // Residents have no post and no organisation.
   for (const { name, phone, post } of told)
     if (post.endsWith('居民')) await services.identity.openAccount(ctx, { name, phone, subjectId: null })
   await welcomeGuests(ctx, services)
@@ -35,7 +35,7 @@ export async function seed(ctx: Context, services: Services): Promise<void> {
   )
 }
 
-/** Each member has the post of a member; whoever leads a branch or keeps its minutes has that post first. */
+/** Gives each member a MEMBER post. Secretaries and recorders also get their officer post, which sorts first. */
 async function addMembers(ctx: Context, { identity, secrets }: Services): Promise<void> {
   const scopes = await Promise.all(
     [borderTown, ...new Set(storyTellers.map(({ branch }) => branch))].map(async (id) => (await findNode(ctx, id))?.path),
@@ -75,7 +75,10 @@ async function addMembers(ctx: Context, { identity, secrets }: Services): Promis
   )
 }
 
-/** Of each prefecture's highway office: the secretary, and three members who can be called as experts. @returns those who are offered */
+/**
+ * Creates accounts for the secretary and three possible experts of each prefecture's highway office.
+ * @returns the users to show on the sign-in page
+ */
 async function addHighways(ctx: Context, { identity, secrets }: Services) {
   const bureau = await findNode(ctx, demoId('highways'))
   const offices = await listNodes(ctx, bureau?.path ?? '', ['GENERAL_BRANCH'])
@@ -113,7 +116,10 @@ async function addHighways(ctx: Context, { identity, secrets }: Services) {
   })
 }
 
-/** People who run a branch of a story belong to it. Those who work at a committee or look after the machine have their membership elsewhere. */
+/**
+ * Creates the scenario users who have a role. Branch officers also get a MEMBER post; committee staff and administrators are members
+ * elsewhere.
+ */
 async function addOfficers(ctx: Context, { identity, secrets }: Services): Promise<void> {
   const posts = await Promise.all(
     told.map(async ({ phone, name, office }) => {

@@ -1,4 +1,4 @@
-/** History that was put in without events: rollups are filled from the records, and the latest of it is told. */
+/** Demo data has no events, so this fills the rollups from the records and adds the latest gatherings to the feed. */
 import { lastConfirmed } from '#modules/party-life/meetings'
 import type { Context } from '#platform'
 import { recordHappenings } from '../activityFeed.ts'

@@ -1,4 +1,4 @@
-/** Reports of the demo in three counties, lived step by step as real ones are. */
+/** Demo reports in three counties, created step by step through the real procedure. */
 import { move, readCaseDetail } from '#modules/core/cases'
 import { demoId } from '#modules/directory/organisations'
 import { type Context, type Services, sql } from '#platform'
@@ -47,7 +47,7 @@ export async function seed(ctx: Context, services: Services): Promise<void> {
     let whole = await readCaseDetail(ctx, services, sql`k.number = ${number}`)
     const judged = { category: whole.life.answers['category'], ownership: areaCode === border ? 'COLLECTIVE' : 'PUBLIC' }
     for (const [n, [step, answers]] of [...steps, ['pass', { note: '到现场看过，已经办好。' }] as const].entries()) {
-      // Some are drawn for a check.
+      // Only a random sample of reports gets a spot check.
       if (step === 'pass' && stateOf(whole.life) !== 'CHECK') continue
       const [side = ''] = list(whole.defined.steps[step]?.by ?? [])
       const taken = {

@@ -1,4 +1,4 @@
-/** 专家席 on the console, and the page on which anybody finds their own part in an assessment. */
+/** The experts' desk (专家席), and the page that lists the user's own assessment assignments. */
 import { getDesk, listMyAssessing } from '#contract/appraisal/panels'
 import { Desk, deskMilliseconds } from '../../../../shared/appraisal/assessments/panels/Desk.tsx'
 import { Diary } from '../../../../shared/appraisal/assessments/panels/Diary.tsx'

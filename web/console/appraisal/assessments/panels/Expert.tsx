@@ -1,4 +1,4 @@
-/** Inviting experts, and one of them: what they know, whom they must not assess, when they cannot. */
+/** The invitation form and the detail pane for experts: fields of expertise, conflicts of interest and unavailable times. */
 import { Button } from 'antd'
 import { useState } from 'react'
 import type { BodyOf } from '#contract/operation'
@@ -20,7 +20,7 @@ export function useFieldOptions() {
   return expertFields.map((value) => ({ value, name: t(expertFields.words[value]) }))
 }
 
-/** Those of the register bring their fields; members get the ones that are chosen here. */
+/** Invites experts. Experts from the register keep their registered fields. Other members get the fields selected here. */
 export function Inviting({ params, held, onDone }: Props & { onDone: () => void }) {
   const t = useT()
   const { run, busy, problem } = useAction(inviteExperts)
@@ -102,7 +102,7 @@ export function ExpertRecord({ params, held, expert }: Props & { expert: Held['e
   const seated = held.units
     .filter(({ seats }) => seats.some((seat) => seat.accountId === accountId && !seat.recused))
     .map((unit) => unit.unitId)
-  // Whoever sits in spite of what the records show is still to be taken out.
+  // Also offer units where the expert has a seat despite a known conflict, so that the expert can be recused.
   const open = held.units.map((unit) => unit.unitId).filter((id) => seated.includes(id) || !conflicts.some((each) => each.unitId === id))
   return (
     <div className="stack">

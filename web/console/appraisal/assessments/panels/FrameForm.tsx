@@ -1,4 +1,4 @@
-/** What a schedule is solved from; when it cannot be, what stands in the way, and each thing that helps as a button. */
+/** Form for the scheduling constraints. If no schedule fits, it shows the reason and offers possible fixes as buttons. */
 import { Button, Input } from 'antd'
 import { useState } from 'react'
 import type { BodyOf, ReturnsOf } from '#contract/operation'

@@ -1,4 +1,4 @@
-/** 专家组: the draw and its panels above, the pool below, one expert beside them. */
+/** Expert panels (专家组): the random draw, its panels, the expert pool, and a detail pane for one expert. */
 import { Button } from 'antd'
 import { useState } from 'react'
 import { Link } from 'wouter'
@@ -138,7 +138,7 @@ function Drawing({ onOpen, ...props }: Props & { onOpen: (accountId: string) => 
   )
 }
 
-/** Its members as they were drawn, and under each unit who has left it and who has come. */
+/** Shows a panel's members and, for each unit, the experts who left and their replacements. */
 function PanelCard({ held, panel, onOpen }: Pick<Props, 'held'> & { panel: number; onOpen: (accountId: string) => void }) {
   const t = useT()
   const units = held.units.filter((unit) => (unit.panel ?? 0) === panel)

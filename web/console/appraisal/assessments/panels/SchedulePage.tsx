@@ -1,4 +1,7 @@
-/** 考核日程: times by rooms. Choose a session, and every other place says whether it could go there; a press moves it, or changes the two. */
+/**
+ * Assessment schedule (考核日程) as a grid of times and rooms. When a session is selected, each other slot shows whether the session fits
+ * there. A click moves the session or swaps the two.
+ */
 import { Button } from 'antd'
 import { useState } from 'react'
 import { Link } from 'wouter'
@@ -147,7 +150,7 @@ function Grid({ held, frame, chosen, onChoose, onMove }: GridProps) {
   const rooms = Array.from({ length: Math.max(frame.rooms, ...placed.map(({ room }) => room)) }, (_, n) => n + 1)
   const around = scheduleAround(frame, county, units, experts)
 
-  /** What would be done, and the first thing that would then be wrong with it. */
+  /** Returns the moves that put the selected session in this slot, and the first clash they would cause. */
   function tryAt(room: number, start: string, there: readonly Unit[]) {
     if (chosen?.state !== 'WAITING' || !chosen.planned || there.some((unit) => unit === chosen || unit.state !== 'WAITING'))
       return undefined

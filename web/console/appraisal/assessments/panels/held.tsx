@@ -1,4 +1,4 @@
-/** The pages of panels and of the schedule read the same. */
+/** Loads the data that the panels page and the schedule page share. */
 import type { ReactNode } from 'react'
 import type { z } from 'zod'
 import { getPanels, type Panels } from '#contract/appraisal/panels'
@@ -11,7 +11,7 @@ export type Held = z.output<typeof Panels>
 export type Unit = Held['units'][number]
 export type Props = Chosen & { held: Held }
 
-/** Others answer meanwhile. */
+/** The page polls because other users reply while it is open. */
 const followMilliseconds = 10_000
 
 type Drawn = { children: (props: Props) => ReactNode }

@@ -1,4 +1,4 @@
-/** The indicators as a tree with their weights and the running sum; the chosen one stands open beside it. */
+/** Scheme editor: the indicator tree with weights and their total, next to the form for the selected indicator. */
 import { Button } from 'antd'
 import { useState } from 'react'
 import { bands, indicatorKinds } from '#contract/appraisal/assessments'

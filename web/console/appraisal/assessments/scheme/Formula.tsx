@@ -1,4 +1,4 @@
-/** A formula: its text, a caret under what is wrong or else the formula in words, and the facts to put into it. */
+/** Formula input. Highlights the position of an error or describes a valid formula, and lists the facts that the user can insert. */
 import { useId, useRef } from 'react'
 import { flushSync } from 'react-dom'
 import { facts, factsIn, factTopics, factWords } from '#contract/appraisal/facts'
@@ -16,7 +16,7 @@ export function Formula({ indicator: { kind, formula = '' }, fault, onChange }: 
   const [t, id] = [useT(), useId()]
   const field = useRef<HTMLTextAreaElement>(null)
   const [span, used] = [fault?.span, factsIn(formula)]
-  /** In the place of what is selected. */
+  /** Replaces the selected text with a fact name. */
   function put(name: string) {
     const { selectionStart: from = formula.length, selectionEnd: to = from } = field.current ?? {}
     const before = `${formula.slice(0, from).replace(/[\w)*/+-]$/, '$& ')}${name}`
@@ -31,7 +31,7 @@ export function Formula({ indicator: { kind, formula = '' }, fault, onChange }: 
         id={id}
         ref={field}
         rows={2}
-        // One more than is taken, so that a longer text is refused and not cut in silence.
+        // One over the limit, so that a longer text fails validation instead of being silently truncated.
         maxLength={501}
         spellCheck={false}
         autoComplete="off"

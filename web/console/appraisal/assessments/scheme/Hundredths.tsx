@@ -1,14 +1,14 @@
 import { NumberField } from '../../../ui/field/NumberField.tsx'
 
 interface Props {
-  /** 87.5 is 8750. */
+  /** In hundredths: 87.5 is 8750. */
   value: number
   onChange: (value: number) => void
   onFocus?: () => void
   'aria-label'?: string
 }
 
-/** A weight or a mark, from 0 to 100 with two decimals. */
+/** Edits a weight or a mark, from 0 to 100 with two decimals. */
 export function Hundredths({ value, onChange, ...rest }: Props) {
   return (
     <NumberField

@@ -1,4 +1,4 @@
-/** One indicator, beside the tree. */
+/** Form for the indicator that is selected in the scheme editor. */
 import { Button, Input } from 'antd'
 import { bands, indicatorKinds } from '#contract/appraisal/assessments'
 import { useT } from '../../../../shared/i18n.ts'
@@ -18,7 +18,7 @@ function Rubric({ levels, onChange }: { levels: readonly Level[]; onChange: (lev
     <div className="field" role="group" aria-label={t('schemes.edit.rubric')}>
       <span className="label">{t('schemes.edit.rubric')}</span>
       {levels.map(({ from, words }, n) => (
-        // oxlint-disable-next-line react/no-array-index-key -- all of a level is typed, so only its place stays the same
+        // oxlint-disable-next-line react/no-array-index-key -- every field is editable, so only the index is stable
         <div key={n} className="rubric-level">
           <Hundredths
             aria-label={t('schemes.edit.levelFrom', { n: n + 1 })}

@@ -1,4 +1,4 @@
-/** 考核方案: one line says what is to be done next, with its button; below it the indicators, the units, the simulation, the comments and the versions. */
+/** Assessment scheme (考核方案): the next step with its button, then tabs for indicators, units, simulation, comments and versions. */
 import { Button } from 'antd'
 import { useRef, useState } from 'react'
 import { listAssessments } from '#contract/appraisal/assessments'
@@ -36,7 +36,7 @@ import './scheme.css'
 
 const parts = ['indicators', 'units', 'simulation', 'comments', 'editions'] as const
 
-/** It stands open while this year has no assessment. */
+/** Creates a draft assessment. The form starts expanded if the current year has none. */
 function Begin() {
   const [t, address] = [useT(), useAddress()]
   const organisationId = useSession().post?.organisationId ?? ''
@@ -114,7 +114,7 @@ function Next({ work: { next, edition, assessment }, params }: Props) {
   )
 }
 
-/** What somebody else has saved meanwhile is said; it stays among the versions. */
+/** Offers to save or discard changes. Warns if another user has saved a newer version, which stays in the version history. */
 function Unsaved({ work, draft, save }: { work: Work; draft: Draft<Typed>; save: ReturnType<typeof useSave> }) {
   const [t, tell] = [useT(), useUndo()]
   const [{ value }, [newest]] = [draft, work.editions]
@@ -196,7 +196,7 @@ function Scheme({ work, params }: Props) {
 }
 
 function Loaded({ params }: Chosen) {
-  // Comments arrive, and a colleague may save, while it stands open.
+  // Poll, because comments may arrive or a colleague may save while the page is open.
   const request = useOperation(getScheme, { params }, { refetchInterval: 10_000 })
   return <QueryBoundary asked={request}>{(work) => <Scheme work={work} params={params} />}</QueryBoundary>
 }

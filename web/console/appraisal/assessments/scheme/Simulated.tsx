@@ -1,4 +1,6 @@
-/** What last year's records make of this version, beside the scheme before it. Units stand in the order of areas, and no column sorts them. */
+/**
+ * Scores last year's records with this version and compares them with the previous scheme. Units are in area order and cannot be sorted.
+ */
 import { useState } from 'react'
 import { bands } from '#contract/appraisal/assessments'
 import { listSimulatedRows } from '#contract/appraisal/schemes'

@@ -1,4 +1,4 @@
-/** What is typed into the editor of a scheme, and what is wrong with it. */
+/** Types, edit operations and validation for the scheme editor. */
 import { useEffect, useState } from 'react'
 import type { z } from 'zod'
 import type { Indicator as Declared } from '#contract/appraisal/assessments'
@@ -14,18 +14,21 @@ export type Scheme = Typed['scheme']
 export type Indicator = z.output<typeof Declared>
 export type Fault = Work['faults'][number]
 
-/** Those that weigh 100 together. */
+/** Sums the weights of the given kinds. The default kinds are those that must total 100 points. */
 export const weightOf = (indicators: readonly Indicator[], kinds: readonly Indicator['kind'][] = ['RECORDS', 'RUBRIC']): number =>
   indicators.reduce((all, { kind, weight }) => all + (kinds.includes(kind) ? weight : 0), 0)
 
-/** An indicator and all that stands under it. */
+/** Returns an indicator and all its descendants. */
 export function branchOf(all: readonly Indicator[], head: Indicator): Indicator[] {
   const found = [head]
   for (const each of all.slice(all.indexOf(head) + 1)) if (found.some(({ code }) => code === each.parent)) found.push(each)
   return found
 }
 
-/** A new indicator as the last under a heading, or a new heading at the end. Codes are never changed: a result is compared with last year's by them. */
+/**
+ * Appends an indicator to a group, or a new group to the scheme. Existing codes never change, because results are compared with last year's
+ * by code.
+ */
 export function added(all: readonly Indicator[], under?: Indicator): { indicators: Indicator[]; place: number } {
   const start = under === undefined ? '' : `${under.code}.`
   const numbers = all.filter(({ code }) => code.startsWith(start)).map(({ code }) => Number.parseInt(code.slice(start.length), 10) || 0)
@@ -35,7 +38,7 @@ export function added(all: readonly Indicator[], under?: Indicator): { indicator
   return { indicators: [...all.slice(0, place), one, ...all.slice(place)], place }
 }
 
-/** Of another kind, without what that kind has not. */
+/** Converts an indicator to another kind and drops the fields that this kind does not use. */
 export function asKind({ formula, rubric, atMost, ...rest }: Indicator, kind: Indicator['kind']): Indicator {
   if (kind === 'RUBRIC') return { ...rest, kind, rubric: rubric ?? [{ from: 0, words: translate('schemes.edit.new.level') }] }
   return { ...rest, kind, formula, ...(kind === 'VETO' ? { weight: 0, atMost: atMost ?? 'POOR' } : {}) }
@@ -43,7 +46,10 @@ export function asKind({ formula, rubric, atMost, ...rest }: Indicator, kind: In
 
 const pauseMilliseconds = 250
 
-/** The platform is asked when the hands rest. @param saved the faults of what is saved, while nothing differs */
+/**
+ * Validates the scheme on the server when the user pauses typing.
+ * @param saved the faults of the saved scheme; pass them only when there are no unsaved changes
+ */
 export function useFaults(params: Chosen['params'], scheme: Scheme, saved: readonly Fault[] | undefined): readonly Fault[] {
   const [asked, setAsked] = useState(scheme)
   useEffect(() => {
@@ -51,7 +57,7 @@ export function useFaults(params: Chosen['params'], scheme: Scheme, saved: reado
     return () => clearTimeout(timer)
   }, [scheme])
   const { data, error } = useOperation(checkScheme, { params, body: { scheme: asked } }, { enabled: saved === undefined, keep: true })
-  // What the contract refuses, such as an empty name.
+  // Schema validation errors, such as an empty name.
   const misfits = error?.fields.map(({ path, message }): Fault => {
     const [, place, field = ''] = /indicators\.(\d+)\.(\w+)/.exec(path) ?? []
     return { place: place === undefined ? null : Number(place), field, says: { zh: message, en: message } }

@@ -1,4 +1,4 @@
-/** The smaller parts of the page of a scheme: its units, their comments, its versions. */
+/** The units, comments and versions tabs of the scheme page. */
 import { Button, Checkbox, Input } from 'antd'
 import { useState } from 'react'
 import { answerSchemeComment, getSchemeEdition } from '#contract/appraisal/schemes'
@@ -105,7 +105,7 @@ export function Comments({ work: { comments, commentsUntil, units, assessment },
   )
 }
 
-/** @param onOpen takes an earlier version into the editor; absent once the scheme is locked */
+/** @param onOpen loads an earlier version into the editor; undefined once the scheme is locked */
 export function Editions({
   work: { editions, edition },
   params,

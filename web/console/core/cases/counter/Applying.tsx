@@ -1,4 +1,4 @@
-/** One application: its form, with whatever the person has said already, or as it was when it was refused. */
+/** The application form at the counter. It is prefilled from the visitor's earlier forms, or from a rejected application. */
 import { Button } from 'antd'
 import { useState } from 'react'
 import type { Answers } from '#procedures'
@@ -16,18 +16,18 @@ import { openingIn } from './slips.ts'
 import type { Opening } from './taking.ts'
 import type { Desk } from './useDesk.ts'
 
-/** A form as far as it is filled in; it outlasts a reload. */
+/** A partly completed form. It survives a reload. */
 export interface Filling {
   code: string
   answers: Answers
   areaCode: string | undefined
-  /** Questions that are not asked again; `areaCode` among them. */
+  /** Keys of the prefilled questions, which Enter skips. May include `areaCode`. */
   known: readonly string[]
-  /** The case whose refused opening this puts right. */
+  /** Id of the rejected case that this form corrects. */
   corrects?: string
 }
 
-/** When somebody else is typed over the applicant, what that one had said goes: above all their account. */
+/** Merges new answers. If the applicant changes, drops the previous applicant's prefilled answers, especially the bank account. */
 function changed(filling: Filling, part: Answers, applicant = ''): Filling {
   const { answers, known } = filling
   if (!isOther(part[applicant], answers[applicant])) return { ...filling, answers: { ...answers, ...part } }
@@ -114,7 +114,7 @@ interface WhereProps {
   onCode: (code: string | undefined) => void
 }
 
-/** Most who come live nearby, and are chosen by a digit; any other place is searched, with a network. */
+/** Selects the applicant's area. A digit selects a nearby area, which covers most visitors. Searching other areas needs a network. */
 function Where({ places, code, wrong, onCode }: WhereProps) {
   const t = useT()
   const isNear = places.some((place) => place.code === code)

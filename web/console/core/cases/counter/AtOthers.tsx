@@ -1,4 +1,4 @@
-/** At a station node: what the other windows took and the platform does not have yet. */
+/** Lists applications that other counters on the same station node have received and that the server does not have yet. */
 import { type Answers, peopleIn } from '#procedures'
 import { showMoment } from '../../../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
@@ -6,7 +6,7 @@ import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
 import { dismiss, type Noted, useNode } from './node.ts'
 import type { Desk } from './useDesk.ts'
 
-/** One for each case, the newest first; of a case that was refused, the refusal. */
+/** Returns one note per case, newest first. For a rejected case it returns the note of the rejected command. */
 function useOthers({ taken }: Desk): Noted[] {
   const notes = (useNode()?.notes ?? []).filter(({ caseId }) => !taken.some((own) => own.caseId === caseId))
   const telling = (caseId: string) => {
@@ -58,7 +58,10 @@ export function AtOthers({ desk }: { desk: Desk }) {
   )
 }
 
-/** Said as soon as the name is typed. It stops nothing: two people may share a name, and the platform joins what is the same. */
+/**
+ * Warns of a possible duplicate as soon as the name is typed. It does not block: two people can share a name, and the server merges real
+ * duplicates.
+ */
 export function TakenAlready({ desk, code, answers }: { desk: Desk; code: string; answers: Answers }) {
   const t = useT()
   const language = useLanguage()

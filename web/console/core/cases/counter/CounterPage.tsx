@@ -1,4 +1,4 @@
-/** 窗口: one window for all items, by keyboard alone, with or without a network (docs/adr/0027). */
+/** Service counter (窗口): one page for all service items. It works by keyboard alone, online or offline (docs/adr/0027). */
 import { useEffect, useState } from 'react'
 import { getProcedure } from '#contract/core/procedures'
 import type { Answers } from '#procedures'
@@ -38,7 +38,7 @@ export function CounterPage() {
 
 type View = { is: 'items' | 'cases' } | { is: 'form'; filling: Filling } | { is: 'receipt' | 'case'; caseId: string }
 
-/** What the person who is being served has said, and where they live. */
+/** The current visitor's answers so far, and their home area. */
 interface Visit {
   said: Answers
   areaCode?: string | undefined
@@ -52,7 +52,7 @@ function Window({ desk, kit, accountId }: { desk: Desk; kit: Kit; accountId: str
   const address = useAddress()
   const draft = `counter ${kit.office.id}`
   const [visit, setVisit] = useState(nobody)
-  /** Counts the views, so that each begins anew. */
+  /** Used as a React key, so that each view starts with fresh state. */
   const [turn, setTurn] = useState(0)
   const begin = (code: string): View => {
     const answers = knownIn(kit.offered.find((one) => one.code === code)?.form ?? {}, visit.said)
@@ -75,7 +75,7 @@ function Window({ desk, kit, accountId }: { desk: Desk; kit: Kit; accountId: str
     setTurn((n) => n + 1)
     setView(next)
   }
-  /** A form that is left by a slip of the finger can be brought back. */
+  /** Switches the view. Offers undo if this discards a partly completed form. */
   function leaveFor(next: View) {
     if (view.is === 'form' && Object.keys(view.filling.answers).some((key) => !view.filling.known.includes(key)))
       tell(t('console.draft.dropped'), () => show(view))
@@ -164,7 +164,7 @@ function Window({ desk, kit, accountId }: { desk: Desk; kit: Kit; accountId: str
   )
 }
 
-/** Tab leads on from here to its steps and papers. */
+/** Shows a case and focuses its heading, so that Tab continues to its steps and documents. */
 function OneCase(props: { organisationId: string; caseId: string }) {
   const t = useT()
   const title = useFirst<HTMLHeadingElement>()

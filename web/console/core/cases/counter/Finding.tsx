@@ -1,4 +1,4 @@
-/** The two searches of the counter: what somebody wants, and a case they have. Without a network each finds what this computer keeps. */
+/** The counter's searches for service items and for cases. Offline, both search only local data. */
 import { useState } from 'react'
 import { listCases, numberInParts } from '#contract/core/cases'
 import { listItems } from '#contract/public-services/services'
@@ -15,7 +15,7 @@ export function FindItem({ kit, reached, onItem }: { kit: Kit; reached: boolean;
   const localize = useLocalize()
   const [typed, setTyped] = useState('')
   const kept = findOffered(kit.offered, typed).slice(0, most)
-  // The platform also knows what an item is about, and items that are not kept.
+  // Fall back to the server, which also searches item descriptions and items that are not cached.
   const enabled = reached && kept.length === 0
   const request = useOperation(listItems, { query: { q: typed.trim(), limit: most } }, { enabled })
   const others = enabled ? (request.data?.items ?? []).map(({ name, ...item }) => ({ ...item, words: name })) : []
@@ -49,7 +49,7 @@ export function FindCase({ desk, organisationId, onSlip, onCase }: FindCaseProps
   const localize = useLocalize()
   const [typed, setTyped] = useState('')
   const q = typed.trim()
-  // Not for a part of a number: whose list is read is on record.
+  // Do not search for a partial number, because each read of the list is audited.
   const enabled = desk.reached && q.length > 1 && !/^[\d\s-]{1,10}$/.test(q)
   const request = useOperation(listCases, { params: { organisationId }, query: { view: 'all', q, limit: most } }, { enabled, staleTime: 0 })
   const isAnswered = enabled && !request.isError

@@ -1,4 +1,4 @@
-/** A field and what it finds: arrows choose, Enter takes. */
+/** A search field with a result list. Arrow keys highlight a result and Enter selects it. */
 import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from 'react'
 import { useFirst } from '../../../ui/field/first.ts'
 
@@ -15,9 +15,9 @@ interface PickerProps {
   typed: string
   onType: (typed: string) => void
   found: readonly Found[]
-  /** More may still be found for what is typed: Enter on nothing waits for it. */
+  /** True while results are loading. Enter on an empty list then waits for them. */
   late?: boolean
-  /** Said when nothing is found. */
+  /** Text shown when there are no results. */
   none: string
 }
 
@@ -63,7 +63,7 @@ export function Picker({ label, hint, typed, onType, found, late = false, none }
       />
       <div id={`${id}-list`} role="listbox" aria-label={label} hidden={found.length === 0}>
         {found.map(({ key, name, note, take: onClick }, n) => (
-          // oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/interactive-supports-focus -- the keys are the field's
+          // oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/interactive-supports-focus -- the input handles the keys
           <div key={key} id={`${id}-${n}`} role="option" aria-selected={n === chosen} onClick={onClick}>
             <b>{name}</b>
             <small>{note}</small>

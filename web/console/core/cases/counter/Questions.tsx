@@ -1,4 +1,4 @@
-/** A form at the counter: Enter moves on, Ctrl-Enter ends it from anywhere, and what is wrong takes the focus. */
+/** A form at the counter. Enter moves to the next question, Ctrl-Enter submits, and the first invalid field gets the focus. */
 import { Button } from 'antd'
 import { Fragment, type KeyboardEvent, type ReactNode, useLayoutEffect, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
@@ -22,9 +22,12 @@ interface QuestionsProps {
   busy: boolean
   problem: Problem | null
   onSend: (answers: Answers) => void
-  /** Asked after the first question. @param tried it was sent once, so what is missing is said */
+  /**
+   * Renders an extra field after the first question.
+   * @param tried true after the first submit, when errors should be shown
+   */
   renderSecond?: (tried: boolean) => ReactNode
-  /** Beside the button. */
+  /** Rendered next to the submit button. */
   children?: ReactNode
 }
 
@@ -50,7 +53,7 @@ export function Questions({
   const faultOf = (key: string, field: Question<CompiledCondition>) => amissIn(key, field, answers, { today: dayHere(Date.now()) })
   function send() {
     if (busy) return
-    // Pages that are still being read would be left out.
+    // Do not submit while scans are being processed, or they would be left out.
     const reading = own.current?.querySelector<HTMLElement>('[aria-busy=true] input')
     if (reading) return reading.focus()
     flushSync(() => setTried(true))
@@ -72,7 +75,7 @@ export function Questions({
     moveOn(own.current, target)
   }
   return (
-    // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- the keys of its fields
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- handles key events from its fields
     <form ref={own} className="counter-form" noValidate aria-label={act} onKeyDown={onKey} onSubmit={(event) => event.preventDefault()}>
       {questions.map(([key, field], n) => {
         const fault = tried ? faultOf(key, field) : undefined
@@ -81,7 +84,7 @@ export function Questions({
           <Fragment key={key}>
             <div data-known={known.includes(key) ? '' : undefined}>
               <CounterField
-                // What was known and is taken away leaves its field too.
+                // Remount the input to clear it when its prefilled answer is dropped.
                 key={String(field.type !== 'person' && known.includes(key))}
                 code={code}
                 name={key}

@@ -1,4 +1,7 @@
-/** The receipt, printed by the browser since only this computer knows its code; and what is done on the spot. */
+/**
+ * The receipt, and the form that completes an instant case. The browser prints the receipt, because only this computer knows the receipt
+ * code.
+ */
 import { Button } from 'antd'
 import { useEffect, useState } from 'react'
 import { getCase, numberInParts } from '#contract/core/cases'
@@ -38,7 +41,7 @@ export function Receipt({ desk, kit: { office, places, offered }, taken, onCase 
   const [answers, setAnswers] = useState<Answers>({})
   const ending = useAsyncAction((said: Answers) => desk.end(taken, spot?.step ?? '', said))
   const print = useFirst<HTMLButtonElement>(mayEnd)
-  // On paper stands the receipt alone.
+  // Print only the receipt.
   useEffect(() => {
     document.documentElement.dataset['print'] = 'receipt'
     return () => void delete document.documentElement.dataset['print']

@@ -1,4 +1,4 @@
-/** The pages of papers, in their order and with their size. They stay on this computer, sealed, and travel right before their case. */
+/** Scanned pages with their order and size. They are stored encrypted on this computer and uploaded just before their case. */
 import { useEffect, useId, useState } from 'react'
 import { putFile } from '#contract/portal/files'
 import { type Attached, mostOf } from '#procedures'
@@ -9,12 +9,15 @@ import { storeOf } from '../../../../shared/offline/offline.ts'
 import { useSession } from '../../../../shared/session.tsx'
 import { showSize } from '../../../../shared/formatBytes.ts'
 
-/** An A4 page at 200 dots an inch. */
+/** In pixels: an A4 page at 200 dpi. */
 const longestEdge = 2339
-/** What the platform takes (contract/portal/files.ts). */
+/** The server's upload limit (contract/portal/files.ts). */
 const mostBytes = 20 * 1024 * 1024
 
-/** A picture as a JPEG no larger than it need be to be read; a PDF as it is. @throws when it is neither */
+/**
+ * Converts an image to a JPEG just large enough to read. Returns a PDF unchanged.
+ * @throws if the file is neither an image nor a PDF within the size limit
+ */
 async function pageOf(file: File): Promise<Blob> {
   if ((await file.slice(0, 5).text()) === '%PDF-' && file.size <= mostBytes) return new Blob([file], { type: 'application/pdf' })
   const image = await createImageBitmap(file)
@@ -22,7 +25,7 @@ async function pageOf(file: File): Promise<Blob> {
   const canvas = new OffscreenCanvas(Math.ceil(image.width * scale), Math.ceil(image.height * scale))
   const pen = canvas.getContext('2d')
   if (pen === null) throw new Error('no canvas')
-  // What is transparent would turn black.
+  // Fill with white, because JPEG turns transparent pixels black.
   pen.fillStyle = '#fff'
   pen.fillRect(0, 0, canvas.width, canvas.height)
   pen.drawImage(image, 0, 0, canvas.width, canvas.height)
@@ -48,7 +51,7 @@ export function Scans({ label, hint, files, onFiles }: ScansProps) {
   useEffect(() => {
     const unknown = files.filter(({ fileId }) => !sizes.has(fileId))
     if (unknown.length === 0) return
-    // Of one that has arrived it is not known here.
+    // An uploaded file is no longer stored locally, so its size is unknown.
     void storeOf(accountId)
       .then((store) => Promise.all(unknown.map(async ({ fileId }) => [fileId, (await store?.file(fileId))?.size ?? 0] as const)))
       .then((found) => setSizes((before) => new Map([...before, ...found])))
@@ -60,7 +63,7 @@ export function Scans({ label, hint, files, onFiles }: ScansProps) {
     setFar({ done: 0, of: chosen.length })
     const store = await storeOf(accountId)
     const added: Attached[] = []
-    // A scanner numbers its files: 2 comes before 10.
+    // Scanners number their files, so sort numerically: 2 before 10.
     for (const [done, file] of chosen.toSorted((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true })).entries()) {
       setFar({ done, of: chosen.length })
       try {
@@ -69,7 +72,7 @@ export function Scans({ label, hint, files, onFiles }: ScansProps) {
         added.push({ fileId, name, mediaType: page.type })
       } catch (error) {
         if (error instanceof DOMException && error.name === 'QuotaExceededError') {
-          // The pages that fitted give their room back: the case itself must still be written down.
+          // Delete the pages just added, to leave space for the case itself.
           for (const { fileId } of added.splice(0)) await store?.forgetFile(fileId)
           setFailed([t('counter.scans.full', { count: chosen.length })])
           break

@@ -1,4 +1,7 @@
-/** Beside the window: whether the platform is reached, how many numbers are left, what was taken here, and at a station node what the others took. */
+/**
+ * The counter's sidebar: connection status, remaining case numbers, and applications received here. On a station node it also lists those
+ * of other counters.
+ */
 import type { KeyboardEvent } from 'react'
 import { showMoment } from '../../../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'

@@ -1,7 +1,7 @@
 /**
- * A computer becomes a counter when the counter's page is first opened on it. From then on the console opens there without a network, and sends what waits
- * whichever page is shown. So is one that opens the console at a station node. So is the
- * desk of an expert, for their marks and notes. Other desks keep nothing.
+ * Offline mode of the console. It turns on when a computer first opens the counter page, an expert's sessions page (for marks and notes),
+ * or the console on a station node. From then on the console loads offline and sends queued commands from any page. Other computers store
+ * no offline data.
  */
 import { useEffect } from 'react'
 import { me } from '#contract/portal/identity'
@@ -20,7 +20,7 @@ export function becomeCounter(): void {
   if (started) return
   started = true
   saveLocal('counter', 'yes')
-  // Only who is here is answered from what is kept: every other page of the console asks the platform, or says that it cannot.
+  // Only the current user and offline assessment operations are served from the cache. All other pages need the server.
   startOffline(
     () => true,
     ({ id, offline }) => id === me.id || (offline === true && id.startsWith('assessments.')),
@@ -28,7 +28,7 @@ export function becomeCounter(): void {
   if ('serviceWorker' in navigator) void navigator.serviceWorker.register('/console-sw.js', { scope: '/console' }).catch(() => {})
 }
 
-/** Inside the session; nothing is drawn. */
+/** Runs offline sync and connects to the station node, if any. Mount it inside the session. It renders nothing. */
 export function Keeping(): null {
   useKeeping()
   const { me: clerk, post } = useSession()

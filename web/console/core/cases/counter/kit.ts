@@ -1,4 +1,4 @@
-/** What a counter keeps to serve people without a network: its office, the places around it, and the form of everything that can be applied for. */
+/** The data that a counter caches to work offline: its office, nearby areas, and all application forms. */
 import { getAgency } from '#contract/directory/agencies'
 import { listChildAreas } from '#contract/directory/areas'
 import type { ReturnsOf } from '#contract/operation'
@@ -9,11 +9,11 @@ import { formOf, type Guide } from '../../../../shared/core/cases/said.ts'
 import { isServed } from '../../../../shared/core/cases/useBegins.ts'
 import { call } from '../../../../shared/client.ts'
 
-/** Something that is applied for, as far as a counter needs it. */
+/** A service item or procedure, reduced to the fields that a counter needs. */
 export interface Offered extends Pick<Guide, 'code' | 'version' | 'words' | 'about' | 'promised'> {
   spelt: string
   form: Form<CompiledCondition>
-  /** The step by which this office ends it on the spot. */
+  /** The step with which this office can complete the case immediately. */
   spot?: { step: string; words: Guide['words']; form: Form<CompiledCondition> }
 }
 
@@ -24,12 +24,12 @@ export interface Place {
 
 export interface Kit {
   office: ReturnsOf<typeof getAgency>
-  /** Where those who come live, the office's own place first. */
+  /** The areas where visitors live, with the office's own area first. */
   places: Place[]
   offered: Offered[]
 }
 
-/** Does this office answer for a matter at a level? What no department of its place has, falls to whoever has `ANY`. */
+/** Checks whether the office is responsible for a matter at a level. A matter that no department handles goes to the office with `ANY`. */
 const answersFor = ({ level, matters, departments }: Kit['office'], side: { matter: string; level: string }): boolean => {
   const has = (all: readonly string[]) => all.includes(side.matter)
   return level === side.level && (has(matters) || (matters.includes('ANY') && !departments.some((other) => has(other.matters))))

@@ -1,6 +1,6 @@
 /**
- * A counter at a station node (docs/adr/0031): gives it a sealed copy of whatever waits, and reads what the other counters gave. The outbox is not touched:
- * this computer still sends everything itself, and so learns what became of it.
+ * Client for the station node (docs/adr/0031). Uploads an encrypted copy of each queued command and reads the other counters' notes. It
+ * never changes the outbox: this computer still sends every command itself, and so gets each result.
  */
 import { useSyncExternalStore } from 'react'
 import { openCase } from '#contract/core/cases'
@@ -18,7 +18,7 @@ import { findKey } from '../../../../shared/package/store.ts'
 import type { Keys, Note } from './parcels.ts'
 import { openingIn, readSlips, type Slip, slipOf } from './slips.ts'
 
-/** Between two looks at the node. While there is a network an act has so long to arrive by itself. */
+/** Polling interval. When online, a command also gets this long to reach the server before it is copied to the node. */
 const againMilliseconds = 3000
 
 interface Clerk {
@@ -31,9 +31,12 @@ interface Clerk {
 export type Noted = Note & Pick<ReturnsOf<typeof listParcels>['items'][number], 'id' | 'stands'>
 
 interface AtNode {
-  /** `kept`: all that waits here is on the node too · `behind`: not yet · `unready`: the keys have not been fetched. */
+  /**
+   * `kept`: the node has every queued command. `behind`: some are missing. `away`: the node is unreachable. `unready`: the keys have not
+   * been fetched.
+   */
   stands: 'kept' | 'behind' | 'away' | 'unready'
-  /** In the order in which the node got them; this computer's own among them. */
+  /** In the order that the node received them. Includes this computer's notes. */
   notes: readonly Noted[]
 }
 
@@ -50,10 +53,13 @@ function subscribe(listener: () => void): () => void {
   return () => void listeners.delete(listener)
 }
 
-/** Undefined where there is no node. */
+/** Returns the node's state, or undefined if there is no node. */
 export const useNode = (): AtNode | undefined => useSyncExternalStore(subscribe, () => state)
 
-/** Somebody has seen to what was refused. @throws Problem */
+/**
+ * Removes a rejected parcel from the node after a clerk has handled it.
+ * @throws Problem
+ */
 export async function dismiss(officeId: string, parcelId: string): Promise<void> {
   await call(removeParcel, { params: { organisationId: officeId, parcelId } })
   say(state && { ...state, notes: state.notes.filter(({ id }) => id !== parcelId) })
@@ -77,11 +83,14 @@ function noteOf(act: Waiting, { name: by, officeId }: Clerk, slips: readonly Sli
   return { caseId, by, at: act.deviceAt, ...(isShared && { code: slip.code, name: slip.name }) }
 }
 
-/** One exchange with the node. @throws Problem */
+/**
+ * Syncs with the node once.
+ * @throws Problem
+ */
 async function visit(clerk: Clerk, store: SealedStore): Promise<AtNode> {
   const params = { organisationId: clerk.officeId }
   const { items, reached: isBack } = await call(listParcels, { params }, inTime(5000))
-  // The browser does not notice: its own network was never gone.
+  // The browser fires no online event here, because the local network never went down.
   if (isBack && !syncNow().reached) void sync()
   const keys = await findKeys(clerk, store)
   if (keys === undefined) return { stands: 'unready', notes: [] }
@@ -93,7 +102,7 @@ async function visit(clerk: Clerk, store: SealedStore): Promise<AtNode> {
     const read = note === null || stands === 'arrived' ? undefined : await readNote(note, keys.counter)
     if (read === undefined) continue
     const isHeard = slips.some(({ caseId }) => caseId === read.caseId) && !syncNow().waiting.some((act) => act.id === id)
-    // This computer has been told itself, with the reason.
+    // This computer already has the rejection and its reason from the server.
     if (stands === 'refused' && isHeard) await call(removeParcel, { params: { ...params, parcelId: id } })
     else notes.push({ ...read, id, stands })
   }
@@ -110,7 +119,10 @@ async function visit(clerk: Clerk, store: SealedStore): Promise<AtNode> {
   return { stands: lacking().length > 0 ? 'behind' : 'kept', notes }
 }
 
-/** Visits the node every few seconds, and at once when something is written down. @returns stops it */
+/**
+ * Syncs with the node every few seconds, and immediately when a command is queued.
+ * @returns a function that stops syncing
+ */
 export function joinNode(clerk: Clerk): () => void {
   let [isJoined, isVisiting] = [true, false]
   let renewing: Promise<void> | undefined
@@ -119,7 +131,7 @@ export function joinNode(clerk: Clerk): () => void {
     isVisiting = true
     const store = await storeOf(clerk.accountId)
     if (store !== undefined) {
-      // Once for each page, and again when there was no network; whoever would not prove who they are is not asked twice.
+      // Renew once per page load, and retry after a network error. Do not prompt again if the user declined to re-authenticate.
       if (syncNow().reached) renewing ??= renewKeys(clerk, store).catch((why: Problem) => void (passes(why) && (renewing = undefined)))
       const now = await visit(clerk, store).catch((): AtNode => ({ stands: 'away', notes: state?.notes ?? [] }))
       if (isJoined) say(now)

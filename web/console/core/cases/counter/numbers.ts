@@ -1,29 +1,29 @@
-/** The case numbers that this computer may give out: leased while there is a network, used one by one by whichever tab asks first (docs/adr/0027). */
+/** Case numbers that this computer can assign offline. They are leased while online and shared by all tabs (docs/adr/0027). */
 import { newId } from '../../../../shared/device.ts'
 
-/** Where they are kept: the sealed store of whoever is signed in. */
+/** The part of the signed-in user's encrypted store that gets and sets strings. */
 export interface Drawer {
   word(name: string): Promise<string | undefined>
   keepWord(name: string, value: string): Promise<void>
 }
 
-/** `count` numbers from `first` on. */
+/** `count` consecutive numbers, starting at `first`. */
 export interface Range {
   first: string
   count: number
 }
 
-/** Three days of a busy counter. */
+/** Enough for three days at a busy counter. */
 const enough = { ahead: 200, count: 100 }
 
-/** YYMM, as it stands in a number. */
+/** Returns the YYMM part of a range's case numbers. */
 const monthOf = ({ first }: Range): string => first.slice(6, 10)
 const sum = (ranges: readonly Range[]): number => ranges.reduce((all, { count }) => all + count, 0)
 
 export class Numbers {
   readonly #drawer: Drawer
   readonly #name: string
-  /** The lease that is asked for: when its answer is lost, the same is asked again. Each tab has its own. */
+  /** Idempotency key of the next lease, reused if the response is lost. Each tab has its own. */
   #leaseId = newId()
   #topping: Promise<void> | undefined
 
@@ -36,7 +36,7 @@ export class Numbers {
     return sum(await this.#read())
   }
 
-  /** The next one, which is gone before anybody sees it; undefined when there is none. */
+  /** Removes the next number from the store and then returns it. Returns undefined if none is left. */
   async take(): Promise<string | undefined> {
     const [range] = await this.#change(([used, ...others]) =>
       used === undefined || used.count === 1 ? others : [{ first: String(BigInt(used.first) + 1n), count: used.count - 1 }, ...others],
@@ -44,14 +44,15 @@ export class Numbers {
     return range?.first
   }
 
-  /** The platform does not know them, as after it was restored: none is given out any more. */
+  /** Discards all numbers. Used when the server does not know them, for example after a restore from backup. */
   async forget(): Promise<void> {
     await this.#change(() => [])
   }
 
   /**
-   * Leases until there are enough of this month. Those of an earlier month serve until then.
-   * @param today YYYY-MM-DD @throws what `lease` throws
+   * Leases ranges until there are enough numbers for this month. Older numbers stay in use until a lease succeeds.
+   * @param today YYYY-MM-DD
+   * @throws any error from `lease`
    */
   topUp(lease: (leaseId: string, count: number) => Promise<Range>, today: string, { ahead, count } = enough): Promise<void> {
     const topping = async () => {
@@ -72,7 +73,10 @@ export class Numbers {
     return JSON.parse((await this.#drawer.word(this.#name)) ?? '[]') as Range[]
   }
 
-  /** One tab at a time. @returns the ranges as they were */
+  /**
+   * Updates the ranges under a lock that all tabs share.
+   * @returns the previous ranges
+   */
   async #change(to: (ranges: Range[]) => Range[]): Promise<Range[]> {
     return navigator.locks.request(`yigongli.${this.#name}`, async () => {
       const ranges = await this.#read()

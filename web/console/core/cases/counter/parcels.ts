@@ -1,4 +1,7 @@
-/** What a counter gives a station node: acts and scans that only the platform can open, each act with a note that only the office's clerks can. */
+/**
+ * Builds parcels for the station node: commands and scans that only the server can decrypt. Each command has a note that only the office's
+ * clerks can decrypt.
+ */
 import { CompactEncrypt, compactDecrypt, type JWK } from 'jose'
 import type { putParcel } from '#contract/node'
 import type { BodyOf } from '#contract/operation'
@@ -9,10 +12,10 @@ import { type DeviceKey, seal, sealFile } from '../../../../shared/package/seal.
 
 export interface Note {
   caseId: string
-  /** The clerk, and when by their computer's clock. */
+  /** The clerk's name. `at` is the time on the clerk's computer. */
   by: string
   at: string
-  /** Of public services alone: what else is brought to a counter may be no colleague's business. */
+  /** Set only for public services. Other cases may be confidential even from colleagues. */
   code?: string
   name?: string
 }
@@ -21,13 +24,13 @@ export interface Keys {
   accountId: string
   device: DeviceKey
   platform: JWK & { kid: string }
-  /** Of the office's counters, in base64. */
+  /** The key that the office's counters share, in base64. */
   counter: string
 }
 
 const bytesOf = (key: string) => Uint8Array.from(atob(key), (character) => character.charCodeAt(0))
 
-/** @returns undefined when it was written with another key */
+/** @returns undefined if the note was encrypted with another key */
 export async function readNote(sealed: string, key: string): Promise<Note | undefined> {
   try {
     return JSON.parse(new TextDecoder().decode((await compactDecrypt(sealed, bytesOf(key))).plaintext)) as Note
@@ -36,7 +39,7 @@ export async function readNote(sealed: string, key: string): Promise<Note | unde
   }
 }
 
-/** The scans of an act that are still on this computer, then the act; sealed one at a time, since scans are large. */
+/** Yields parcels for a command's locally stored scans, then for the command. Encrypts one at a time, because scans are large. */
 export async function* parcelsOf(
   act: Waiting,
   note: Note,

@@ -7,4 +7,4 @@ test.each([
   ['姓名：李阿香\t性别：女\t19000102\t公民身份号码：530000190001020016', { name: '李阿香', identityNumber: '530000190001020016' }],
   ['530000190001020016', { identityNumber: '530000190001020016' }],
   ['李阿香 6230000000001234567', undefined],
-])('a card is read from %s', (text, card) => expect(cardIn(text)).toEqual(card))
+])('parses the ID card text %s', (text, card) => expect(cardIn(text)).toEqual(card))

@@ -1,4 +1,7 @@
-/** The receipts that this computer gave, to print them again and to see what became of each. Of the person they hold the name alone. */
+/**
+ * Receipts issued on this computer, stored for reprinting and for tracking their status. Of the applicant's identity they contain only the
+ * name.
+ */
 import { openCase } from '#contract/core/cases'
 import { peopleIn } from '#procedures'
 import { answersInWords } from '../../../../shared/core/cases/said.ts'
@@ -10,20 +13,20 @@ import type { Opening } from './taking.ts'
 
 export interface Slip extends Pick<Offered, 'code' | 'words' | 'promised'> {
   caseId: string
-  /** Absent where this computer had none left. */
+  /** Undefined if this computer had no case numbers left. */
   number?: string | undefined
   secret: string
   /** By this computer's clock. */
   at: string
   name: string
   areaCode: string
-  /** What the paper also says: originals that were left, papers that were promised. */
+  /** Extra lines on the receipt: originals left at the counter, and documents to be submitted later. */
   lines: [question: string, answer: string][]
-  /** It was ended on the spot. */
+  /** Set if the case was completed at the counter. */
   ended?: true
 }
 
-/** A week of a busy counter. */
+/** Enough for a week at a busy counter. */
 const mostKept = 300
 
 export function slipOf({ params, body }: Opening, offered: Offered | undefined): Slip {
@@ -37,7 +40,10 @@ export function slipOf({ params, body }: Opening, offered: Offered | undefined):
 export const readSlips = async (drawer: Drawer, officeId: string): Promise<Slip[]> =>
   JSON.parse((await drawer.word(`slips ${officeId}`)) ?? '[]') as Slip[]
 
-/** @param slip undefined: that case was given up @returns all, the newest first */
+/**
+ * @param slip undefined deletes the slip of an abandoned case
+ * @returns all slips, newest first
+ */
 export async function keepSlip(drawer: Drawer, officeId: string, caseId: string, slip: Slip | undefined): Promise<Slip[]> {
   return navigator.locks.request('yigongli.slips', async () => {
     const others = (await readSlips(drawer, officeId)).filter((one) => one.caseId !== caseId)
@@ -49,15 +55,15 @@ export async function keepSlip(drawer: Drawer, officeId: string, caseId: string,
 
 export interface Taken extends Slip {
   stands: 'waiting' | 'refused' | 'merged' | 'arrived'
-  /** What the platform said of its acts, and the clerk has not put away. */
+  /** The server's results for this case's commands that the clerk has not dismissed. */
   told: Told[]
-  /** The opening as it was typed, if that was refused. */
+  /** The command that opened the case, if the server rejected it. */
   refused: Told | undefined
 }
 
 export const openingIn = ({ params, body }: Waiting): Opening => ({ params, body }) as Opening
 
-/** Every receipt with how it stands, also of an act that has none yet; what somebody has to look at first. */
+/** Returns every slip with its sync status, rejected ones first. Includes queued applications that have no slip yet. */
 export function takenOf(slips: readonly Slip[], { waiting, told }: Sync, officeId: string, offered: readonly Offered[]): Taken[] {
   const unslipped = [...waiting, ...told.map(({ act }) => act)]
     .filter(({ operation, params }) => operation === openCase.id && params['organisationId'] === officeId)

@@ -1,4 +1,7 @@
-/** Enter moves on. Every question is one stop (`data-stop`), however many boxes it has; what was said before (`data-known`) is passed, and reached by Tab. */
+/**
+ * Focus movement for the Enter key. Each question is one stop (`data-stop`), even with several inputs. Enter skips prefilled questions
+ * (`data-known`), but Tab reaches them.
+ */
 
 const focusable = 'input, select, textarea, button'
 
@@ -7,7 +10,7 @@ function focusIn(stop: Element | null | undefined): void {
   if (own instanceof HTMLElement) own.focus()
 }
 
-/** To the first stop of a form that is still to be answered, or to the first after the one that holds `from`. */
+/** Focuses the first stop that is not prefilled. With `from`, it starts after the stop that contains that element. */
 export function moveOn(form: HTMLFormElement | null, from?: Element | null): void {
   const stops = [...(form?.querySelectorAll('[data-stop]') ?? [])]
   const here = from ? stops.findIndex((stop) => stop.contains(from)) : -1

@@ -1,4 +1,4 @@
-/** From a form that is filled in to the acts that a counter writes down. */
+/** Builds the counter's offline commands from a completed form. */
 import type { openCase, takeStep } from '#contract/core/cases'
 import type { BodyIn } from '#contract/operation'
 import { newSecret } from '../../../../shared/core/cases/said.ts'
@@ -10,8 +10,8 @@ export type Application = Pick<BodyIn<typeof openCase>, 'procedure' | 'version' 
 export type Opening = Input<typeof openCase>
 
 /**
- * The opening, with the number and the secret of its receipt. Without a number left it is taken all the same.
- * @param before the one that was refused: its receipt may have gone home, so number, secret and day stay
+ * Builds the input that opens a case, with a case number and a receipt code. It also works when no number is left.
+ * @param before the rejected input. Its number, code and time are reused, because the applicant may already have the receipt.
  */
 export async function openingOf(
   numbers: Numbers | undefined,
@@ -26,7 +26,10 @@ export async function openingOf(
   }
 }
 
-/** The step that is taken on the spot, upon the opening alone. @param seen entries that the case has by then */
+/**
+ * Builds the input for a step that is taken right after the case is opened.
+ * @param seen the number of entries that the case has by then
+ */
 export const stepOf = (
   { params }: Pick<Opening, 'params'>,
   step: string,

@@ -1,4 +1,4 @@
-/** The counter behind its page: what is kept on this computer, brought up to date whenever there is a network, and what is done with it. */
+/** State and actions of the counter page. Its local data is refreshed whenever the server is reachable. */
 import { useEffect, useMemo, useState } from 'react'
 import { openCase, takeStep } from '#contract/core/cases'
 import { putLease } from '#contract/core/counter'
@@ -16,7 +16,7 @@ import { Numbers } from './numbers.ts'
 import { keepSlip, readSlips, type Slip, slipOf, takenOf } from './slips.ts'
 import { type Application, type Opening, openingOf, stepOf } from './taking.ts'
 
-/** The day on which a moment of this computer's clock lies by the platform's. */
+/** Converts a timestamp from this computer's clock to the date on the server's clock. */
 export const dayHere = (moment: number): string => dayOf(new Date(moment + (syncNow().offsetMs ?? 0)))
 
 export type Desk = ReturnType<typeof useDesk>
@@ -24,7 +24,7 @@ export type Desk = ReturnType<typeof useDesk>
 export function useDesk(accountId: string, officeId: string) {
   const sync = useSync()
   const today = useToday()
-  /** Null: this browser keeps nothing, and works with a network only. */
+  /** Null if this browser has no offline storage. The counter then works only online. */
   const [store, setStore] = useState<SealedStore | null>()
   const [kit, setKit] = useState<Kit>()
   const [problem, setProblem] = useState<Problem>()
@@ -63,9 +63,9 @@ export function useDesk(accountId: string, officeId: string) {
       await numbers.topUp(lease, dayHere(Date.now()))
       setLeft(await numbers.left())
     }
-    // The page says how many are left.
+    // Ignore errors: the page already shows how many numbers are left.
     look().catch(() => {})
-    // oxlint-disable-next-line react/exhaustive-effect-dependencies -- whenever this or another tab has written something down
+    // oxlint-disable-next-line react/exhaustive-effect-dependencies -- rerun when any tab queues a command
   }, [store, numbers, officeId, sync.reached, sync.waiting, today])
 
   const send = <O extends Operation>(operation: O, input: Input<O>) => (store ? act(operation, input) : call(operation, input))
@@ -74,7 +74,7 @@ export function useDesk(accountId: string, officeId: string) {
     setSlips(store ? await keepSlip(store, officeId, caseId, slip) : slip === undefined ? [] : [slip])
   }
 
-  /** What the platform said of a case has been read. */
+  /** Marks the server's results for a case as read. */
   async function putAway(caseId: string): Promise<void> {
     for (const { act: written } of syncNow().told) if (written.params['caseId'] === caseId) await readTold(written.id)
   }
@@ -87,28 +87,34 @@ export function useDesk(accountId: string, officeId: string) {
     reached: sync.reached,
     taken: takenOf(slips, sync, officeId, kit?.offered ?? []),
     putAway,
-    /** @param before the opening that was refused, and why */
+    /**
+     * Assigns a case number and a receipt code.
+     * @param before the rejected input and its error
+     */
     async number(application: Application, before?: { opening: Opening; why: Pick<Problem, 'fields'> }): Promise<Opening> {
       const is = (path: string) => before?.why.fields.some((field) => field.path === path) === true
       if (is('body.number')) await numbers?.forget()
       const body = before && {
         ...before.opening.body,
         ...(is('body.number') && { number: undefined }),
-        // Filled in anew under another version, it is received anew.
+        // A form completed again under another version gets a new time of receipt.
         ...(before.opening.body.version !== application.version && { deviceAt: undefined }),
       }
       return openingOf(numbers, officeId, application, before && body && { ...before.opening, body })
     },
-    /** @throws Problem when it is refused at once */
+    /** @throws Problem if the server rejects the case immediately */
     async open(opening: Opening, offered: Offered): Promise<void> {
       await send(openCase, opening)
       const { caseId } = opening.params
-      // A step that followed a refused opening was refused with it.
+      // A step queued after a rejected opening was rejected too, so dismiss its result.
       for (const { act: step } of syncNow().told)
         if (step.operation === takeStep.id && step.params['caseId'] === caseId) await readTold(step.id)
       await keep(caseId, slipOf(opening, offered))
     },
-    /** Ends a case on the spot. @throws Problem when it is refused at once */
+    /**
+     * Completes a case at the counter.
+     * @throws Problem if the server rejects the step immediately
+     */
     async end(
       { caseId, code, words, promised, number, secret, at, name, areaCode, lines }: Slip,
       step: string,

@@ -12,7 +12,7 @@ import { AreaSelect } from './AreaSelect.tsx'
 interface AgencyFormProps {
   organisationId: string
   id: string
-  /** The agency's area; for a new one the served area, within which it is chosen. */
+  /** The agency's area. For a new agency, the served area within which the user chooses one. */
   area: { code: string; name: string }
   agency?: ReturnsOf<typeof listDirectory>['items'][number]
   onClose: () => void

@@ -1,4 +1,4 @@
-/** The coordinates outside which reports are refused. */
+/** Edits the bounding box of the served area. Reports outside it are rejected. */
 import { type Bounds, putServedBounds } from '#contract/directory/directory'
 import { useT } from '../../../../shared/i18n.ts'
 import { useAction } from '../../../../shared/query.ts'

@@ -1,4 +1,4 @@
-/** A new document of change. While it is typed, the platform says what it would do and to whom; only then can it take effect. */
+/** Form for a new change document. The server previews its effects while the user types. It cannot be submitted without a preview. */
 import { Button, Input } from 'antd'
 import { useEffect, useState } from 'react'
 import { changeKinds, getOrganisation, previewChange, putChange } from '#contract/directory/organisations'
@@ -23,9 +23,9 @@ const restMilliseconds = 300
 
 interface ChangeFormProps {
   organisation: Organisation
-  /** What it begins with; the first kind when nobody said. */
+  /** The initial kind. Defaults to CREATE. */
   kind: ChangeKind | undefined
-  /** @param subjectId the organisation it is about */
+  /** @param subjectId the organisation that the document changes */
   onDone: (changeId: string, subjectId: string) => void
   onClose: () => void
 }
@@ -61,7 +61,7 @@ export function ChangeForm({ organisation, kind: beginsWith = 'CREATE', onDone, 
     try {
       await putting.run({ params: { organisationId: subject.id, changeId: typed.changeId }, body: ready })
     } catch (error) {
-      // It is written down and waits for the other person: nothing is left to type.
+      // The request is saved and waits for a second approver, so the draft is no longer needed.
       if ((error as Problem).code === 'AGREEMENT_NEEDED') draft.clear()
       return
     }
@@ -138,7 +138,7 @@ export function ChangeForm({ organisation, kind: beginsWith = 'CREATE', onDone, 
   )
 }
 
-/** What was typed, once the typing rests. */
+/** Returns the form values once the user pauses typing. */
 function useRested(typed: Typed): Typed {
   const [rested, setRested] = useState(typed)
   useEffect(() => {

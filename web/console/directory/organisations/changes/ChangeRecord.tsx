@@ -9,7 +9,7 @@ import { Facts } from '../../../ui/list/Facts.tsx'
 
 export type ChangeRow = z.output<typeof Shape>
 
-/** One document as it was decided, with what it said. */
+/** Shows one recorded change document. */
 export function ChangeRecord({ record }: { record: ChangeRow }) {
   const t = useT()
   const language = useLanguage()
@@ -34,7 +34,7 @@ export function ChangeRecord({ record }: { record: ChangeRow }) {
   )
 }
 
-/** What the document decided, line by line. */
+/** Returns the label and value rows that are specific to the kind of change. */
 function said(change: ChangeRow['change'], t: ReturnType<typeof useT>): (readonly [string, React.ReactNode])[] {
   switch (change.kind) {
     case 'CREATE':
@@ -62,7 +62,7 @@ function said(change: ChangeRow['change'], t: ReturnType<typeof useT>): (readonl
   }
 }
 
-/** The other organisation; one that lies outside the caller's scope is not named. */
+/** Links to an organisation. If it is outside the user's scope, shows `name` or a placeholder instead. */
 function Named({ id, name }: { id: string; name?: string }) {
   const t = useT()
   const request = useOperation(getOrganisation, { params: { organisationId: id }, query: {} })

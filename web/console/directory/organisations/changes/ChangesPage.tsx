@@ -14,7 +14,10 @@ import { ChangeForm } from './ChangeForm.tsx'
 import { type ChangeRow, ChangeRecord } from './ChangeRecord.tsx'
 import { ListPage } from '../../../ui/list/ListPage.tsx'
 
-/** 调整文件: documents by which this organisation was founded, renamed, moved, merged, split, excepted or dissolved. */
+/**
+ * Lists the change documents (调整文件) that founded, renamed, moved, merged, split or dissolved this organisation, or granted it an
+ * exception.
+ */
 export function ChangesPage({ organisation }: { organisation: Organisation }) {
   const t = useT()
   const may = usePermission()
@@ -42,7 +45,7 @@ export function ChangesPage({ organisation }: { organisation: Organisation }) {
             <ChangeForm
               organisation={organisation}
               kind={changeKinds.find((each) => each === kind)}
-              // A document is shown where it belongs: with the organisation that it is about.
+              // Open the new document under the organisation that it changes.
               onDone={(id, subjectId) =>
                 subjectId === organisation.id ? open('change', id) : go(`${pathTo(subjectId, 'changes')}?change=${id}`)
               }
@@ -57,7 +60,7 @@ export function ChangesPage({ organisation }: { organisation: Organisation }) {
   )
 }
 
-/** Documents that another person has not agreed to yet, for whoever handed them in and whoever decides. */
+/** Lists documents that wait for a second approver. Both the requester and the approvers see them. */
 function Waiting({ organisationId }: { organisationId: string }) {
   const t = useT()
   const localize = useLocalize()

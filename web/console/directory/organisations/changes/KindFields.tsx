@@ -11,7 +11,7 @@ import { endsOneBelow, type KindFieldsProps } from './document.ts'
 import { NameFields, NewFields } from './NewFields.tsx'
 import { TermFields } from './TermFields.tsx'
 
-/** The fields that the chosen kind of document asks for. */
+/** Renders the fields for the selected kind of change. */
 export function KindFields(props: KindFieldsProps) {
   const t = useT()
   const { organisation, typed, change, wrong } = props
@@ -85,7 +85,7 @@ export function KindFields(props: KindFieldsProps) {
   }
 }
 
-/** Which of those below ends; asked where others stand below. */
+/** Selects the subordinate organisation to merge or dissolve. Renders nothing if there are no subordinates. */
 function Ending({ organisation, typed, change }: KindFieldsProps) {
   const t = useT()
   if (!endsOneBelow(typed, organisation)) return null
@@ -96,7 +96,7 @@ function Ending({ organisation, typed, change }: KindFieldsProps) {
   )
 }
 
-/** Members who leave for the new organisation, one after the other. */
+/** Selects the members who move to the new organisation, one at a time. */
 function Leaving({ organisation, typed, change, wrong }: KindFieldsProps) {
   const t = useT()
   return (
@@ -133,7 +133,7 @@ interface RuleChoiceProps {
   id?: string
 }
 
-/** Only what the organisation does not meet can be excepted. */
+/** Offers only rules that the organisation does not meet, because only those can get an exception. */
 function RuleChoice({ organisation, ruleId, onRule, ...rest }: RuleChoiceProps) {
   const t = useT()
   const rule = useOperation(getRule, { params: { ruleId } }, { enabled: ruleId !== '' }).data

@@ -8,7 +8,7 @@ import { AreaField } from '../../../party-life/floating/AreaField.tsx'
 import '../organisation/translations.ts'
 import { type KindFieldsProps, shortNameOf } from './document.ts'
 
-/** Full and short name. */
+/** Renders the full name and short name fields. */
 export function NameFields({ typed, change, wrong }: KindFieldsProps) {
   const t = useT()
   return (
@@ -24,7 +24,7 @@ export function NameFields({ typed, change, wrong }: KindFieldsProps) {
   )
 }
 
-/** What a new organisation is, whom to call, and the units it stands in. */
+/** Renders the fields of a new organisation: its kind, its contact, and the units that it covers. */
 export function NewFields({ typed, change, wrong }: KindFieldsProps) {
   const t = useT()
   const setUnit = (at: number, part: Partial<Typed['units'][number]>) =>
@@ -73,7 +73,7 @@ export function NewFields({ typed, change, wrong }: KindFieldsProps) {
         }}
       />
       {typed.units.map((unit, at) => (
-        // Units have no id of their own while they are typed; they are only added and removed at the end or by their place.
+        // Unsaved units have no id. They are only appended, or removed by index.
         // oxlint-disable-next-line react/no-array-index-key
         <div className="line" key={at} data-wide="">
           <Input

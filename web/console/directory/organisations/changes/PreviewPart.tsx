@@ -3,7 +3,7 @@ import type { Preview } from '#contract/directory/organisations'
 import { useLocalize, useT } from '../../../../shared/i18n.ts'
 import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
 
-/** What the document would do, to how many, and every reason why it cannot be done. */
+/** Shows the effects of a change, how many organisations and members it affects, and anything that blocks it. */
 export function PreviewPart({ preview, waiting }: { preview: z.output<typeof Preview> | undefined; waiting: boolean }) {
   const t = useT()
   const localize = useLocalize()

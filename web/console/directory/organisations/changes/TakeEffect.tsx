@@ -8,7 +8,7 @@ interface TakeEffectProps {
   organisation: Organisation
   ready: boolean
   noNumber: boolean
-  /** It takes effect once another person has agreed. */
+  /** True if the change needs a second approver. */
   takesTwo: boolean
   members: number
   organisations: number
@@ -16,7 +16,7 @@ interface TakeEffectProps {
   onPut: () => void
 }
 
-/** Asks once more, because a document that took effect can only be corrected by another document. */
+/** Asks for confirmation, because only another document can correct an applied change. */
 export function TakeEffect({ organisation, ready, noNumber, takesTwo, members, organisations, busy, onPut }: TakeEffectProps) {
   const t = useT()
   const [asking, setAsking] = useState(false)

@@ -11,7 +11,7 @@ import type { KindFieldsProps } from './document.ts'
 
 type SeatInput = z.output<typeof Seat>
 
-/** A term of office and who holds which seat. */
+/** Renders the fields for a term of office and its seat holders. */
 export function TermFields({ organisation, typed: { term, effectiveOn }, change, wrong }: KindFieldsProps) {
   const t = useT()
   const set = (part: Partial<typeof term>) => change({ term: { ...term, ...part } })
@@ -33,7 +33,7 @@ export function TermFields({ organisation, typed: { term, effectiveOn }, change,
         <DayField value={term.extendedTo} onDay={(extendedTo) => set({ extendedTo })} />
       </Field>
       {term.seats.map((seat, at) => (
-        // A seat has no id of its own while it is typed.
+        // Unsaved seats have no id.
         // oxlint-disable-next-line react/no-array-index-key
         <div className="line seat-line" key={at} data-wide="" role="group" aria-label={t('console.term.seatNumber', { number: at + 1 })}>
           <Choice

@@ -8,7 +8,7 @@ import { type Organisation, readFounding } from '../organisation/organisation.ts
 export type ChangeKind = (typeof changeKinds)[number]
 export type Document = Input<typeof putChange>['body']
 
-/** What is being typed: every field of every kind, so that changing the kind loses nothing. */
+/** The form state. It has the fields of all kinds, so that switching the kind loses no input. */
 export interface Typed {
   changeId: string
   kind: ChangeKind
@@ -29,7 +29,7 @@ export interface Typed {
   contactName: string
   contactPhone: string
   otherId: string | null
-  /** Of those below, the one that ends by merging or dissolving. */
+  /** The subordinate organisation to merge or dissolve. */
   endingId: string | null
   people: Person[]
   ruleId: string
@@ -38,7 +38,10 @@ export interface Typed {
   term: z.output<typeof Term>
 }
 
-/** An empty document about an organisation. @param today `YYYY-MM-DD` */
+/**
+ * Returns the initial form values for an organisation.
+ * @param today `YYYY-MM-DD`
+ */
 export function blankDocument(organisation: Organisation, today: string, kind: ChangeKind): Typed {
   return {
     changeId: newId(),
@@ -65,18 +68,20 @@ export function blankDocument(organisation: Organisation, today: string, kind: C
   }
 }
 
-/** Does it ask which of those below ends? Looking at a township nobody means the township itself: that is decided one level up. */
+/**
+ * Checks whether the user must select a subordinate to merge or dissolve. A user on a township's page never means the township itself: its
+ * superior decides that.
+ */
 export const endsOneBelow = ({ kind }: Pick<Typed, 'kind'>, { children }: Pick<Organisation, 'children'>): boolean =>
   children > 0 && (kind === 'MERGE' || kind === 'DISSOLVE')
 
-/** The short name that was typed, otherwise what the name gives. */
+/** Returns the typed short name, or else the first 40 characters of the full name. */
 export const shortNameOf = ({ name, shortName }: Pick<Typed, 'name' | 'shortName'>): string =>
   shortName.trim() === '' ? name.trim().slice(0, 40) : shortName
 
-/** The change of the chosen kind, or null while a field that it needs is empty. */
+/** Builds the change of the selected kind. Returns null if a required field is empty. */
 function changeOf(typed: Typed, organisationId: string): Document['change'] | null {
   const { kind, name, otherId } = typed
-  // Without one of its own the name serves.
   const shortName = shortNameOf(typed)
   const named = name.trim() !== ''
   switch (kind) {
@@ -126,8 +131,8 @@ function changeOf(typed: Typed, organisationId: string): Document['change'] | nu
 }
 
 /**
- * The document as it is sent, or null while something is still missing.
- * @param draft a number stands in for the missing one, so that the effects are seen before the document has its number
+ * Builds the request body. Returns null if a required field is empty.
+ * @param draft uses a placeholder for a missing document number, so that the preview works without one
  */
 export function documentOf(typed: Typed, organisation: Organisation, draft = false): Document | null {
   const change = changeOf(typed, organisation.id)
@@ -137,7 +142,6 @@ export function documentOf(typed: Typed, organisation: Organisation, draft = fal
   return { documentNo, decidedOn, effectiveOn, note, version: organisation.version, change }
 }
 
-/** What the fields of a document are given. */
 export interface KindFieldsProps {
   organisation: Organisation
   typed: Typed

@@ -16,7 +16,7 @@ import './translations.ts'
 
 interface BasicsProps {
   organisation: Organisation
-  /** Shown as it is, not as it was: it may be put right. */
+  /** True for the current state, which can be edited. False for a past date. */
   isToday: boolean
 }
 

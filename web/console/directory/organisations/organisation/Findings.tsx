@@ -4,7 +4,7 @@ import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
 import { Why } from '../../../ui/list/Why.tsx'
 import type { Organisation } from './organisation.ts'
 
-/** Thresholds that are not met, each with its sentence and its rule; exceptions approved by the superior are marked. */
+/** Lists the thresholds that the organisation does not meet, each with its rule. Marks exceptions that the superior has approved. */
 export function Findings({ findings }: Pick<Organisation, 'findings'>) {
   const t = useT()
   const localize = useLocalize()

@@ -17,7 +17,7 @@ import { isBranch, type Organisation } from './organisation.ts'
 import { PostsPart } from './PostsPart.tsx'
 import { TermSeats } from './TermSeats.tsx'
 
-/** 概况: what the organisation is, today or as of a day. */
+/** Shows the overview (概况) of an organisation, for today or for a past date. */
 export function OrganisationPage({ organisation }: { organisation: Organisation }) {
   const t = useT()
   const language = useLanguage()
@@ -26,7 +26,7 @@ export function OrganisationPage({ organisation }: { organisation: Organisation 
   const isOutside = useSession().me.zone !== 'intranet'
   const today = useToday()
   const chosen = address.get('asOf')
-  // What will be is not known.
+  // Ignore future dates.
   const asOf = chosen !== undefined && chosen < today ? chosen : undefined
   const request = useOperation(
     getOrganisation,

@@ -1,4 +1,4 @@
-/** 登记信息: what is known, what is not yet in one line, and the form in which whoever looks after the organisation puts it right. */
+/** An organisation's registration details (登记信息): the known values, a list of the missing ones, and the edit form. */
 import { useState } from 'react'
 import { type Particular, particularFields, particulars, putParticulars } from '#contract/directory/particulars'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
@@ -24,14 +24,14 @@ export function Particulars({ organisation, isToday }: ParticularsProps) {
   const may = usePermission()
   const tell = useUndo()
   const saving = useAction(putParticulars)
-  /** What stood there when the form was opened; null while it is closed. */
+  /** The values when the form was opened, or null while it is closed. */
   const [before, setBefore] = useState<Answers | null>(null)
   const { id, version, dissolvedOn } = organisation
   const now = Object.fromEntries(particulars.map((name) => [name, organisation.particulars[name] ?? ''])) as Answers
   const draft = useDraft(`particulars.${id}`, now)
   const mayCorrect = isToday && dissolvedOn === null && may('correct:organisation')
   const wordOf = (name: Particular) => t(particulars.words[name])
-  /** Only what is another now, so that it stands beside what somebody else put right meanwhile. */
+  /** Sends only the changed fields, so that another user's edits to other fields are kept. */
   const save = (from: Answers, to: Answers, seen: number) => {
     const changes = Object.fromEntries(particulars.flatMap((name) => (to[name] === from[name] ? [] : [[name, to[name]]])))
     return saving.run({ params: { organisationId: id }, body: { ...changes, version: seen } })

@@ -1,4 +1,4 @@
-/** 岗位: who may do what for the organisation on the platform, ended here by whoever looks after it. */
+/** Lists the posts (岗位) at an organisation and lets its administrators end them. */
 import { Fragment, useState } from 'react'
 import { listPosts } from '#contract/portal/posts'
 import { showDay } from '../../../../shared/dates.ts'
@@ -14,7 +14,7 @@ export function PostsPart({ organisationId }: { organisationId: string }) {
   const localize = useLocalize()
   const language = useLanguage()
   const [endingId, setEndingId] = useState<string>()
-  // Those with an office come first; a branch's members follow when they are asked for.
+  // Officers are listed first. Ordinary members load on request.
   const request = usePagedOperation(listPosts, { params: { organisationId }, query: { limit: 8 } })
   const secretary = request.data?.pages[0]?.secretary
   const leave = () => setEndingId(undefined)

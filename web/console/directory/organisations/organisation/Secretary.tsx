@@ -1,4 +1,4 @@
-/** Whoever is registered as the secretary and cannot work as one yet: the one button that asks for the post, or who is being waited for. */
+/** Shown when the registered secretary has no secretary post yet. Offers to request the post, or says that the request is pending. */
 import { Button } from 'antd'
 import type { z } from 'zod'
 import { type listPosts, putOffice } from '#contract/portal/posts'

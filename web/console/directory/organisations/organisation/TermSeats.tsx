@@ -4,7 +4,7 @@ import { useLanguage, useT } from '../../../../shared/i18n.ts'
 import { Facts } from '../../../ui/list/Facts.tsx'
 import type { Organisation } from './organisation.ts'
 
-/** The term of office and who holds which seat. */
+/** Shows the term of office and its seat holders. */
 export function TermSeats({ organisation: { term } }: { organisation: Organisation }) {
   const t = useT()
   const language = useLanguage()

@@ -5,7 +5,7 @@ export type Organisation = z.output<typeof Shape>
 
 const branches: readonly Organisation['kind'][] = ['BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'FLOATING_ORG']
 
-/** Has it members of its own, who meet? */
+/** Checks whether the organisation has its own members and holds gatherings. */
 export const isBranch = ({ kind }: Organisation): boolean => branches.includes(kind)
 
 /** The founding date as far as it is known: YYYY-MM-DD, YYYY-MM, YYYY or ''. */

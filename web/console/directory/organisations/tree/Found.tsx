@@ -4,7 +4,7 @@ import { useOperation } from '../../../../shared/query.ts'
 import { Empty } from '../../../../shared/states.tsx'
 import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 
-/** Organisations found by characters, pinyin or initials, each with where it stands. */
+/** Lists organisations that match by Chinese characters, pinyin or initials, each with its path in the tree. */
 export function Found({ q, onChoose }: { q: string; onChoose: (organisationId: string) => void }) {
   const t = useT()
   const found = useOperation(searchOrganisations, { query: { q, limit: 50 } }, { keep: true })

@@ -14,7 +14,10 @@ import { Found } from './Found.tsx'
 import { moveIn, pointIn } from './keys.ts'
 import { TreeItem } from './TreeItem.tsx'
 
-/** The organisations below one's post, read level by level; the selected one stands in the address and is always in sight. */
+/**
+ * Shows the organisations in the post's scope, loaded one level at a time. The selection comes from the URL, and the tree expands to show
+ * it.
+ */
 export function OrganisationTree({ rootId, selectedId }: { rootId: string; selectedId: string }) {
   const t = useT()
   const mayImport = useMayImport()

@@ -1,7 +1,7 @@
-/** Moving and pointing in the tree, for all of its items at once. */
+/** Keyboard and mouse handlers for the tree. They are attached once, to its root element. */
 import type { KeyboardEvent, MouseEvent } from 'react'
 
-/** Arrow keys in the tree: up and down, right opens or goes in, left closes or goes out, Enter selects. */
+/** Handles keys. Up and Down move, Right expands or goes to the first child, Left collapses or goes to the parent, and Enter selects. */
 export function moveIn(
   event: KeyboardEvent<HTMLUListElement>,
   open: ReadonlySet<string>,
@@ -46,7 +46,7 @@ export function moveIn(
   event.preventDefault()
 }
 
-/** A press on the caret opens or closes, anywhere else on the row selects. */
+/** Handles clicks. The caret expands or collapses the item. The rest of the row selects it. */
 export function pointIn(event: MouseEvent, toggle: (id: string) => void, choose: (id: string) => void): void {
   const target = event.target as HTMLElement
   const id = target.closest('.tree-row') && target.closest<HTMLElement>('[role="treeitem"]')?.dataset['id']

@@ -4,7 +4,7 @@ import { useOperation } from '../../../../shared/query.ts'
 import { Why } from '../../../ui/list/Why.tsx'
 import type { Gathering } from '../../../../shared/party-life/meetings/gathering.ts'
 
-/** The record check, before signing and before confirming: sentences to think about. It hinders nothing and is kept nowhere. */
+/** Shows the record check's suggestions before signing and confirming. They block nothing and are not stored. */
 export function Advice({ gathering }: { gathering: Gathering }) {
   const t = useT()
   const localize = useLocalize()

@@ -5,7 +5,7 @@ import type { Planning } from '../../../../shared/party-life/meetings/plan.ts'
 import { newItem } from '../../../../shared/party-life/meetings/record.ts'
 import { useUndo } from '../../../ui/undo.tsx'
 
-/** The agenda, a line for each item: Enter adds the next, Alt with an arrow moves one. */
+/** Edits the agenda, one line per item. Enter adds an item, and Alt with an arrow key moves one. */
 export function AgendaFields({ planning: { plan, agenda, wrong } }: { planning: Planning }) {
   const t = useT()
   const toast = useUndo()

@@ -6,7 +6,7 @@ import { useUndo } from '../../../ui/undo.tsx'
 import { useRoll } from './roll.tsx'
 import { VoteFields } from './VoteFields.tsx'
 
-/** Item by item: what was said, and what was decided with which votes. */
+/** Edits the notes and votes of each agenda item. */
 export function AgendaMinutes({ recording }: { recording: Recording }) {
   const t = useT()
   const toast = useUndo()

@@ -3,10 +3,13 @@ import { showMoment } from '../../../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
 import type { Gathering } from '../../../../shared/party-life/meetings/gathering.ts'
 
-/** Corrections of these stand beside the very text. */
+/** Amendments of these fields are shown next to the field itself. */
 const beside = ['title', 'place', 'minutes']
 
-/** A part of the record with the corrections made to it: old text struck through, who, when and why. Without a field: all that stand nowhere else. */
+/**
+ * Shows part of the record with its amendments: the old text struck through, the author, the time and the reason. Without `field`, shows
+ * all amendments that are not shown inline.
+ */
 export function Amended({ gathering, field, children }: { gathering: Gathering; field?: string; children?: ReactNode }) {
   const t = useT()
   const localize = useLocalize()

@@ -8,7 +8,7 @@ import { useDraft } from '../../../ui/field/draft.ts'
 import { Form } from '../../../ui/field/Form.tsx'
 import { useUndo } from '../../../ui/undo.tsx'
 
-/** 更正: a correction after the confirmation. The old text stays, the new one stands beside it. */
+/** Adds an amendment (更正) to a confirmed record. The old text stays visible next to the new text. */
 export function Amending({ gathering }: { gathering: Gathering }) {
   const t = useT()
   const [open, setOpen] = useState(false)

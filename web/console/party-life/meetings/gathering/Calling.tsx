@@ -13,7 +13,7 @@ interface CallingProps {
   onDone: () => void
 }
 
-/** With the reason that others are told. */
+/** Postpones or cancels a gathering, or returns its record to the recorder. The people affected see the reason. */
 export function Calling({ what, gathering, onDone }: CallingProps) {
   const t = useT()
   const toast = useUndo()

@@ -12,11 +12,11 @@ import { type Gathering, useStep } from '../../../../shared/party-life/meetings/
 
 interface ConfirmingProps {
   gathering: Gathering
-  /** Opens the record for changes; absent when it is open or may not be changed. */
+  /** Switches to edit mode. Undefined if the record is already in edit mode or cannot be edited. */
   onEdit: (() => void) | undefined
 }
 
-/** 确认: by somebody who changed no part of the record; afterwards only corrections are possible, and it says so first. */
+/** Confirms (确认) a record. Only a user who has not edited it can confirm. Warns that later changes need an amendment. */
 export function Confirming({ gathering, onEdit }: ConfirmingProps) {
   const t = useT()
   const toast = useUndo()

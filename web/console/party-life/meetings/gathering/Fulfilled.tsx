@@ -6,10 +6,10 @@ import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
 import { Why } from '../../../ui/list/Why.tsx'
 import type { Gathering } from '../../../../shared/party-life/meetings/gathering.ts'
 
-/** Duties are computed a moment after the confirmation. */
+/** The page polls because duties are recalculated shortly after the confirmation. */
 const soonMilliseconds = 1500
 
-/** Which duties this gathering has fulfilled, with nothing entered twice. */
+/** Lists the duties that this gathering counts towards. */
 export function Fulfilled({ gathering }: { gathering: Gathering }) {
   const t = useT()
   const localize = useLocalize()

@@ -32,11 +32,11 @@ const GatheringVideo = lazy(async () => ({ default: (await import('../../../core
 interface GatheringPageProps {
   selectedId: string
   branchId: string
-  /** `new` for one that is being planned. */
+  /** `new` when planning a new gathering. */
   gatheringId: string
 }
 
-/** One gathering on one page, from plan to archive. */
+/** Shows one gathering at any stage, from plan to archive. */
 export function GatheringPage({ selectedId, branchId, gatheringId }: GatheringPageProps) {
   const t = useT()
   const address = useAddress()
@@ -68,7 +68,7 @@ function Whole({ gathering }: { gathering: Gathering }) {
   const { post } = useSession()
   const [editing, setEditing] = useState(false)
   const can = (step: GatheringStep) => gathering.may.includes(step)
-  // Who is to confirm reads; who edits becomes the recorder, and then somebody else must confirm.
+  // A user who can confirm starts in read mode. Editing would make them a recorder, and another user would then have to confirm.
   const records = can('record') && (editing || !can('confirm'))
   return (
     <>

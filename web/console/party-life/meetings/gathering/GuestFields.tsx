@@ -10,7 +10,7 @@ interface GuestFieldsProps {
   onGuests: (guests: Planned['guests']) => void
 }
 
-/** Whom else to invite. */
+/** Edits the invited guests. */
 export function GuestFields({ branchId, guests, onGuests }: GuestFieldsProps) {
   const t = useT()
   const { remove, addObserver, asks, value, change } = useGuests(branchId, guests, onGuests)

@@ -7,7 +7,7 @@ import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
 import { useRoll } from './roll.tsx'
 import type { Gathering } from '../../../../shared/party-life/meetings/gathering.ts'
 
-/** What it is, how far it has come, and the arithmetic of who is there, as it changes. */
+/** Shows a gathering's title, state, live attendance count and quorum verdicts. */
 export function Heading({ gathering }: { gathering: Gathering }) {
   const t = useT()
   const localize = useLocalize()

@@ -6,7 +6,7 @@ import { useLanguage, useT } from '../../../../shared/i18n.ts'
 import { Voice } from '../../../../shared/party-life/meetings/Voice.tsx'
 import { FormError } from '../../../ui/field/Field.tsx'
 
-/** What members said from the way, and whether it counts as present online. */
+/** Lists contributions sent by members who are travelling, and whether each counts as online attendance. */
 export function Heard({ gathering }: { gathering: Gathering }) {
   const t = useT()
   const language = useLanguage()

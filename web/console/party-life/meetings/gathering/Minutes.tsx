@@ -1,4 +1,4 @@
-/** 记录: item by item what was said and decided. Kept in this tab while it is typed; Ctrl-S saves it to the platform. */
+/** Editor for the minutes (记录). The draft is stored in this browser tab, and Ctrl-S saves it to the server. */
 import { Button } from 'antd'
 import { useEffect, useRef } from 'react'
 import { ballots, resolutionKinds } from '#contract/party-life/meetings'
@@ -113,7 +113,7 @@ export function Minutes({ gathering }: { gathering: Gathering }) {
   )
 }
 
-/** The record in words, to compare. */
+/** Formats each field as text for the conflict view. */
 function linesOf(record: Recorded, { roster }: Gathering): Lines<Recorded['upon']> {
   const { day, from, until, hostId, agenda, speeches, minutes, votes, files, lateReason } = record
   const nameOf = (id: string) => roster.find(({ memberId }) => memberId === id)?.name ?? ''

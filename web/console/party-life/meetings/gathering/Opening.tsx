@@ -1,4 +1,4 @@
-/** 向流动党员开放: members from elsewhere who are not assigned here may find this gathering and come. */
+/** Opens a gathering to floating members (向流动党员开放), so that members who are not assigned here can find and attend it. */
 import { Switch } from 'antd'
 import { useState } from 'react'
 import { getOpening, openToGuests } from '#contract/party-life/hosts'

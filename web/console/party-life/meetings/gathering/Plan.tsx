@@ -1,4 +1,4 @@
-/** 安排: what, where, when and about what. Ctrl-Enter saves; nothing typed is lost before that. */
+/** Form for planning (安排) a gathering: kinds, place, time and agenda. Input is stored as a draft until Ctrl-Enter saves it. */
 import { Button } from 'antd'
 import { useEffect, useRef, useState } from 'react'
 import { useLocation } from 'wouter'
@@ -26,7 +26,7 @@ import { type Lines, Stale } from './Stale.tsx'
 interface NewPlanProps {
   selectedId: string
   branchId: string
-  /** What was proposed where one came from. */
+  /** Initial values suggested by the previous page. */
   day: string | undefined
   kind: Kind | undefined
   title: string | undefined
@@ -52,7 +52,7 @@ export function Plan({ gathering }: { gathering: Gathering }) {
 
 interface PlanFormProps {
   branchId: string
-  /** Undefined when it is new. */
+  /** Undefined for a new gathering. */
   before?: Gathering
   saved: Planned
   onSaved: (gathering: Gathering) => void
@@ -70,16 +70,16 @@ function PlanForm({ branchId: organisationId, before, saved, onSaved }: PlanForm
   const aboveBranches = organisation !== undefined && isCommittee(organisation)
   const planning = usePlanning({ organisationId, aboveBranches }, draft, putting.problem)
   const { plan, kinds } = planning
-  /** Somebody else has changed it meanwhile: nothing is sent before the person has chosen. */
+  /** True if another user has changed the plan. Saving is blocked until the user resolves the conflict. */
   const isOvertaken = before !== undefined && draft.changed && !same(draft.value.upon, upon)
   useEffect(() => {
     if (putting.problem) form.current?.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus()
   }, [putting.problem])
 
-  // Whoever plans anew begins with the kinds.
+  // For a new plan, focus the first field (the kinds).
   useEffect(() => {
     if (before === undefined) form.current?.querySelector('input')?.focus()
-    // oxlint-disable-next-line react/exhaustive-deps -- once, when it appears
+    // oxlint-disable-next-line react/exhaustive-deps -- only on mount
   }, [])
 
   async function save() {
@@ -146,7 +146,7 @@ function PlanForm({ branchId: organisationId, before, saved, onSaved }: PlanForm
   )
 }
 
-/** A plan in words, to compare. */
+/** Formats each field as text for the conflict view. */
 function linesOf(plan: Planned, { asks }: Planning): Lines<ReturnType<typeof planned>> {
   const { title, segments, groupId, mode, place, day, from, until, hostName, agenda, guests } = plan
   return {

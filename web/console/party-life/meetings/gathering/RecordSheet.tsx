@@ -1,4 +1,4 @@
-/** The record as a sheet to read and to print on A4: who came, what was said, what was decided, and every later correction beside the text. */
+/** Read-only record of a gathering, printable on A4: attendance, discussion, resolutions and amendments. */
 import { attendanceStates, leaveReasons, segmentKinds } from '#contract/party-life/meetings'
 import { showMoment, showTime } from '../../../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'

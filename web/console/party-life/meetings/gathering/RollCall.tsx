@@ -10,10 +10,10 @@ import { type RollRow, useRoll, useRollCall } from './roll.tsx'
 import { RollLine } from './RollLine.tsx'
 import type { Gathering } from '../../../../shared/party-life/meetings/gathering.ts'
 
-/** Keys of the roll; 0 takes a mark back. */
+/** Attendance state for each digit key. 0 clears the mark. */
 const keys: Record<string, RollRow['state']> = { 1: 'PRESENT_ONSITE', 2: 'PRESENT_ONLINE', 3: 'LEAVE', 4: 'ABSENT', 0: 'EXPECTED' }
 
-/** 点名: a table of names; digits mark and go on, arrows move. */
+/** Takes the roll call (点名). A digit marks the row and moves to the next. Arrow keys only move. */
 export function RollCall({ gathering }: { gathering: Gathering }) {
   const t = useT()
   const toast = useUndo()
@@ -22,11 +22,11 @@ export function RollCall({ gathering }: { gathering: Gathering }) {
   const { shown, finder } = useRollParts(rows)
   const { mark, problem, again } = useRollCall(gathering)
   const [activeId, setActiveId] = useState(rows[0]?.memberId)
-  // The first takes the tabulator where the last one marked is not shown.
+  // If the active row is filtered out, the first row becomes the tab stop.
   const active = shown.find((row) => row.memberId === activeId)
   const unmarked = restOf(gathering, rows)
 
-  // Started a moment ago: the first name takes the keys at once.
+  // If nothing has the focus, as just after starting the gathering, focus the first row.
   useEffect(() => {
     if (document.activeElement === document.body) body.current?.querySelector('tr')?.focus({ preventScroll: true })
   }, [])
@@ -47,7 +47,7 @@ export function RollCall({ gathering }: { gathering: Gathering }) {
     const state = inReason ? undefined : keys[event.key]
     if (state !== undefined) {
       mark([row], state)
-      // A leave has a reason: the reason is asked next, Enter goes on; whoever was faster has gone on already.
+      // Leave needs a reason, so focus that field, unless the user has already moved on. Enter then goes to the next row.
       if (state === 'LEAVE') requestAnimationFrame(() => document.activeElement === line && line?.querySelector('select')?.focus())
       else focus(at + 1)
     } else if (event.key === 'Enter') focus(at + 1)

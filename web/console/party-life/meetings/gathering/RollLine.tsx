@@ -12,7 +12,7 @@ interface RollLineProps {
   onMark: (state: RollRow['state'], reason?: RollRow['leaveReason']) => void
 }
 
-/** One name. The buttons are for the mouse; the keyboard marks on the row itself. */
+/** Renders one row of the roll call. The buttons are for the mouse; keyboard users press digits on the row. */
 export function RollLine({ row, onTheWay, active, onActive, onMark }: RollLineProps) {
   const t = useT()
   const localize = useLocalize()

@@ -7,12 +7,12 @@ import { FormError } from '../../../ui/field/Field.tsx'
 
 interface SameMonthProps {
   branchId: string
-  /** What is being planned. */
+  /** The plan being edited. */
   plan: Planned
   onAdded: (gathering: Gathering) => void
 }
 
-/** What the month already has: what is being planned may be part of that, and then one button adds it there. */
+/** Lists gatherings already planned in the same month, and offers to merge the new plan into one of them. */
 export function SameMonth({ branchId, plan, onAdded }: SameMonthProps) {
   const t = useT()
   const there = useSameMonth(

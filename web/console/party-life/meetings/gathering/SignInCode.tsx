@@ -10,10 +10,10 @@ import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 import type { Gathering } from '../../../../shared/party-life/meetings/gathering.ts'
 import { platformOrigin } from '../../../../shared/origin.ts'
 
-/** The code changes by itself long before it runs out. */
+/** Refreshes the code well before it expires. */
 const freshMilliseconds = 10_000
 
-/** The rotating code for the wall: members scan it and are on the roll. No place is recorded. */
+/** Shows the rotating QR code that members scan to sign in. No location is recorded. */
 export function SignInCode({ gathering }: { gathering: Gathering }) {
   const t = useT()
   const [open, setOpen] = useState(false)

@@ -5,7 +5,7 @@ import { Choice } from '../../../ui/field/Choice.tsx'
 import { LongText } from '../../../ui/field/LongText.tsx'
 import { useUndo } from '../../../ui/undo.tsx'
 
-/** Who said what, in a line each. */
+/** Edits the speeches: one line each, with the speaker and a summary. */
 export function Speeches({ recording: { gathering, record, change, speeches, wrong: wrongIn } }: { recording: Recording }) {
   const t = useT()
   const toast = useUndo()

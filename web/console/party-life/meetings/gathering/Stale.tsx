@@ -2,7 +2,7 @@ import { nameOfField } from '#contract/portal/sync'
 import { useLocalize } from '../../../../shared/i18n.ts'
 import { Differing } from '../../../ui/list/Differing.tsx'
 
-/** Each field of what is sent, in words. */
+/** Display text for each field of a request body. */
 export type Lines<Sent> = Readonly<Record<keyof Sent, string>>
 
 interface StaleProps<Sent> {
@@ -12,7 +12,7 @@ interface StaleProps<Sent> {
   onTake: () => void
 }
 
-/** Somebody saved the plan or the record meanwhile. */
+/** Shows the differences when another user has saved the plan or the record first. */
 export function Stale<Sent extends object>({ mine, theirs, onKeepMine, onTake }: StaleProps<Sent>) {
   const localize = useLocalize()
   const fields = (Object.keys(mine) as (keyof Sent & string)[])

@@ -1,4 +1,4 @@
-/** How far it has come and what comes next: one button for the next step, the rest as words beside it. */
+/** A gathering's progress, with a button for the next step and links for other actions. */
 import { Button } from 'antd'
 import { useEffect, useRef, useState } from 'react'
 import type { Gathering } from '../../../../shared/party-life/meetings/gathering.ts'
@@ -10,7 +10,7 @@ import { Calling } from './Calling.tsx'
 
 const steps = ['plan', 'notify', 'roll', 'record', 'confirm', 'archive'] as const
 
-/** How many steps are behind it. */
+/** Number of completed steps in each state. */
 const doneBy: Record<Gathering['state'], number> = {
   PLANNED: 1,
   POSTPONED: 1,
@@ -26,10 +26,10 @@ export function Steps({ gathering }: { gathering: Gathering }) {
   const t = useT()
   const done = doneBy[gathering.state]
   const section = useRef<HTMLElement>(null)
-  // The button of the step just done is gone: the keyboard goes on with the next one.
+  // The clicked button has disappeared, so move the focus to the next step's button.
   useEffect(() => {
     if (document.activeElement === document.body) section.current?.querySelector('button')?.focus({ preventScroll: true })
-    // oxlint-disable-next-line react/exhaustive-effect-dependencies -- looked at whenever the state has moved on
+    // oxlint-disable-next-line react/exhaustive-effect-dependencies -- rerun when the state changes
   }, [gathering.state])
   return (
     <section ref={section} className="steps" aria-labelledby="steps">
@@ -53,7 +53,7 @@ function Next({ gathering }: { gathering: Gathering }) {
   const toast = useUndo()
   const { can, notify, start, takeBack, archive, writesUp, later, busy, problem } = useSteps(gathering)
   const [calling, setCalling] = useState<'postpone' | 'cancel' | null>(null)
-  /** Says what was done, with a way back where there is one; a refusal stands above the buttons. */
+  /** Runs a step and shows a toast, with undo if possible. Errors appear above the buttons. */
   const tell = (step: () => Promise<unknown>, done: string, undo?: () => void) => () => {
     const then = () => toast(done, undo)
     step().then(then, () => {})

@@ -7,7 +7,7 @@ import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
 import { Why } from '../../../ui/list/Why.tsx'
 
 interface VoteFieldsProps {
-  /** With the roll as it stands. */
+  /** Its roster includes unsaved attendance marks. */
   gathering: Gathering
   vote: Vote
   wrong: (name: string) => string | undefined
@@ -15,7 +15,7 @@ interface VoteFieldsProps {
   onRemove: () => void
 }
 
-/** One vote; while its numbers are typed, whether it passes and by which arithmetic. */
+/** Edits one vote, and shows the result and its calculation as the user types. */
 export function VoteFields({ gathering, vote, wrong, onChange, onRemove }: VoteFieldsProps) {
   const t = useT()
   const { about, papers, counts, amiss, passed, ruleId, word, sum } = useVote(gathering, vote)

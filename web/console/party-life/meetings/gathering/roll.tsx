@@ -1,6 +1,6 @@
 /**
- * The roll as it is being called: what was tapped is shown at once, sent in small batches, and kept in this tab until the
- * platform has said that it is saved.
+ * Optimistic updates for the roll call. Marks appear immediately, are sent in small batches, and stay in sessionStorage until the server
+ * has saved them.
  */
 import { useQueryClient } from '@tanstack/react-query'
 import { useCallback, useEffect, useSyncExternalStore } from 'react'
@@ -18,7 +18,7 @@ const batchMilliseconds = 200
 const nothing: Marks = {}
 const nameOf = (gatheringId: string) => `yigongli.draft.roll.${gatheringId}`
 
-/** Marks not saved yet, by gathering. One place, for the heading and the list show the same. */
+/** Unsaved marks by gathering id. The heading and the list share them. */
 const held = new Map<string, Marks>()
 const listeners = new Set<() => void>()
 onForget(() => held.clear())
@@ -30,7 +30,7 @@ function marksOf(gatheringId: string): Marks {
   try {
     kept = (JSON.parse(sessionStorage.getItem(nameOf(gatheringId)) ?? 'null') as Marks | null) ?? nothing
   } catch {
-    // Nothing was kept.
+    // Storage is unavailable or unreadable, so start with no marks.
   }
   held.set(gatheringId, kept)
   return kept
@@ -42,7 +42,7 @@ function hold(gatheringId: string, marks: Marks): void {
     if (Object.keys(marks).length === 0) sessionStorage.removeItem(nameOf(gatheringId))
     else sessionStorage.setItem(nameOf(gatheringId), JSON.stringify(marks))
   } catch {
-    // Held in memory all the same.
+    // Storage is unavailable, but the marks are still in memory.
   }
   for (const listener of listeners) listener()
 }
@@ -52,7 +52,7 @@ function subscribe(listener: () => void): () => void {
   return () => listeners.delete(listener)
 }
 
-/** The roll with what is not saved yet laid over it. */
+/** Returns the roster with unsaved marks applied, and the number of those marks. */
 export function useRoll(gathering: Gathering): { rows: RollRow[]; waiting: number } {
   const marks = useSyncExternalStore(subscribe, () => marksOf(gathering.id))
   return { rows: gathering.roster.map((row) => ({ ...row, ...marks[row.memberId] })), waiting: Object.keys(marks).length }
@@ -64,10 +64,10 @@ interface RollCalling {
   again: () => void
 }
 
-/** States the recorder marks, in the order of their keys. */
+/** The states that the recorder can set, in the order of their digit keys. */
 export const markable = attendanceStates.filter((state) => state !== 'EXPECTED' && state !== 'EXCUSED_LONG_TERM')
 
-/** Calling the roll: `mark` shows and sends; `problem` says why the last batch did not go out, `again` sends it once more. */
+/** Records attendance. `mark` shows and queues marks, `problem` is the last batch's error, and `again` retries it. */
 export function useRollCall(gathering: Gathering): RollCalling {
   const queries = useQueryClient()
   const action = useStep(gathering)
@@ -79,7 +79,7 @@ export function useRollCall(gathering: Gathering): RollCalling {
     if (rows.length === 0) return
     await queries.cancelQueries({ queryKey: ['meetings.getGathering'] })
     await action.run(putAttendance, { body: { rows } })
-    // What was tapped again meanwhile stays for the next batch.
+    // Keep marks that changed during the request for the next batch.
     hold(gathering.id, Object.fromEntries(Object.entries(marksOf(gathering.id)).filter(([memberId, mark]) => sent[memberId] !== mark)))
     // oxlint-disable-next-line react/exhaustive-deps
   }, [gathering.id])

@@ -15,17 +15,17 @@ import type { Filter } from './rows.ts'
 import { Month } from './Month.tsx'
 
 const pageSize = 200
-/** A month is read page by page up to here; a committee with more looks at a day, or at one below. */
+/** Limit on the pages loaded per month. With more gatherings, the user must select a day or a subordinate organisation. */
 const mostPages = 5
 
 interface CalendarProps {
   organisation: Organisation
   filter: Filter
-  /** Plans a gathering on a day; absent when the post may not. */
+  /** Plans a gathering on a day. Undefined if the post lacks the permission. */
   onPlan: ((day: string) => void) | undefined
 }
 
-/** A month of gatherings; the chosen day opens beside it. */
+/** Shows a month of gatherings. The selected day opens in the detail pane. */
 export function Calendar({ organisation, filter, onPlan }: CalendarProps) {
   const t = useT()
   const address = useAddress()

@@ -13,10 +13,10 @@ import type { Organisation } from '../../../directory/organisations/organisation
 import { Calendar } from './Calendar.tsx'
 import { useGatheringColumns } from './columns.tsx'
 
-/** Kinds that hold gatherings of their own, beside committees. */
+/** Kinds of organisation that hold their own gatherings, in addition to committees. */
 const holders = ['BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'FLOATING_ORG', 'GENERAL_BRANCH']
 
-/** 会议和活动: a month at a time, or as a list with filters. */
+/** Shows gatherings (会议和活动) as a month calendar or a filtered list. */
 export function GatheringsPage({ organisation }: { organisation: Organisation }) {
   const t = useT()
   const may = usePermission()

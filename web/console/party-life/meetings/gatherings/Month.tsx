@@ -5,7 +5,7 @@ import { useToday } from '../../../ui/field/today.ts'
 import { dayAfter, monthAfter, weeksOf } from '../../../ui/field/days.ts'
 import { type Row, stateTones } from './rows.ts'
 
-/** Lines in a day before the rest is only counted. */
+/** Gatherings listed per day. Any others appear as a count. */
 const linesInDay = 3
 const weekdays = [1, 2, 3, 4, 5, 6, 7] as const
 
@@ -13,14 +13,16 @@ interface MonthProps {
   month: string
   gatherings: readonly Row[]
   chosen: string | undefined
-  /** Says whose gathering it is, when there are many organisations. */
+  /** Whether to show each gathering's organisation. */
   named: boolean
   onMonth: (month: string) => void
   onDay: (day: string) => void
   onPlan: ((day: string) => void) | undefined
 }
 
-/** The month as a grid of days: arrows move by day and week, PageUp and PageDown by month, Enter opens the day, N plans on it. */
+/**
+ * Renders a month grid. Arrow keys move by day and week, PageUp and PageDown by month. Enter opens the day, and N plans a gathering on it.
+ */
 export function Month({ month, gatherings, chosen, named, onMonth, onDay, onPlan }: MonthProps) {
   const t = useT()
   const language = useLanguage()

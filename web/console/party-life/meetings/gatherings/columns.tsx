@@ -5,7 +5,7 @@ import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
 import type { Column } from '../../../ui/list/Rows.tsx'
 import { type Row, stateTones } from './rows.ts'
 
-/** @param named says whose gathering it is, when there are many organisations */
+/** @param named adds the organisation column, for a list that covers several organisations */
 export function useGatheringColumns(named: boolean): Column<Row>[] {
   const t = useT()
   const language = useLanguage()

@@ -1,4 +1,4 @@
-/** Rows of gatherings: their shape, the tone of their state, and by what they are filtered. */
+/** Row type, state colours and filter type of the gathering list. */
 import type { z } from 'zod'
 import type { GatheringRow, gatheringStates, segmentKinds } from '#contract/party-life/meetings'
 import type { Tone } from '../../../ui/list/StatusBadge.tsx'
@@ -16,7 +16,6 @@ export const stateTones: Record<Row['state'], Tone> = {
   POSTPONED: 'wait',
 }
 
-/** What was chosen above the list. */
 export interface Filter {
   q?: string
   kind?: (typeof segmentKinds)[number]

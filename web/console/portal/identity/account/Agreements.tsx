@@ -1,4 +1,4 @@
-/** 双人办理: what waits for my agreement, and what became of what I asked for and decided on. */
+/** Two-person approval (双人办理): requests waiting for the user, the user's own requests, and the user's past decisions. */
 import { Button, Input } from 'antd'
 import { useState } from 'react'
 import { Link } from 'wouter'
@@ -112,7 +112,10 @@ function Waiting({ asked }: { asked: Agreement }) {
   )
 }
 
-/** What became of it. @param isMine I asked for it; otherwise I decided on it */
+/**
+ * Shows the status of a request.
+ * @param isMine true if the user made the request, false if the user decided it
+ */
 function Outcome({ asked, isMine = true }: { asked: Agreement; isMine?: boolean }) {
   const t = useT()
   const withdrawing = useAction(withdrawAgreement)

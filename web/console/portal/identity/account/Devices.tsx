@@ -9,7 +9,7 @@ import { pageTitle } from '../../../ui/navigation.ts'
 import { useUndo } from '../../../ui/undo.tsx'
 import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
 
-/** Devices one is signed in on; any of them can be signed out from here. */
+/** Lists the user's signed-in devices and lets the user sign out the other ones. */
 export function Devices() {
   const t = useT()
   const toast = useUndo()

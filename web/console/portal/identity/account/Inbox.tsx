@@ -8,7 +8,7 @@ import { FormError } from '../../../ui/field/Field.tsx'
 import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 import { PlaceLink } from '../../../ui/PlaceLink.tsx'
 
-/** What one was told, newest first, each with why. */
+/** Lists the user's notifications, newest first, each with the reason it was sent. */
 export function Inbox() {
   const t = useT()
   const localize = useLocalize()
@@ -54,7 +54,7 @@ export function Inbox() {
   )
 }
 
-/** One digest a day instead of many messages; and which kinds are muted. */
+/** Switches between one daily digest and separate messages. */
 function Digest() {
   const t = useT()
   const choices = useOperation(getNotificationChoices, {}).data

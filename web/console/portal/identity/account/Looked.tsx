@@ -8,7 +8,7 @@ import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 import { type Column, Rows } from '../../../ui/list/Rows.tsx'
 import { pageTitle } from '../../../ui/navigation.ts'
 
-/** 谁看过我的资料: everybody who read what is on record about me, in which post and what for. */
+/** Lists who has read the user's personal data (谁看过我的资料), in which post and for which purpose. */
 export function Looked() {
   const t = useT()
   const columns = useLookedColumns()

@@ -1,4 +1,4 @@
-/** 审计记录: who did or read what, found by who, what, when and what for; the entry in full beside the list. */
+/** Audit log (审计记录), with filters by person, action, date and purpose, and a detail pane. */
 import { DownloadOutlined } from '@ant-design/icons'
 import { Button } from 'antd'
 import type { z } from 'zod'

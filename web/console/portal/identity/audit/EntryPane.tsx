@@ -10,11 +10,11 @@ import { Facts } from '../../../ui/list/Facts.tsx'
 interface EntryPaneProps {
   transaction: string
   entryId: string
-  /** Shows what else the same person did, or who else did the same. */
+  /** Filters the list to the same person, subject or operation. */
   onNarrow: Address['set']
 }
 
-/** One entry in full: what was done, by whom, in which post and since when, to what. */
+/** Shows one audit entry: the action, the actor, the actor's post with its dates, and the subject. */
 export function EntryPane({ transaction, entryId, onNarrow }: EntryPaneProps) {
   const t = useT()
   const localize = useLocalize()

@@ -1,4 +1,7 @@
-/** 审计见证: is the audit still as it was written? The witness, what verifying found, and the end of the journal to be kept on paper. */
+/**
+ * External audit witness (审计见证), which detects changes to the audit log. Shows its status, verification reports and a printable
+ * checkpoint.
+ */
 import { PrinterOutlined } from '@ant-design/icons'
 import { Button } from 'antd'
 import { Link } from 'wouter'
@@ -17,7 +20,7 @@ import { pageTitle, pathOf } from '../../../ui/navigation.ts'
 type Witness = z.output<typeof AuditWitness>
 type Report = z.output<typeof AuditReport>
 
-/** Rows that can be read as they are now. */
+/** Kinds of finding whose audit rows still exist and can be linked. */
 const stillThere: readonly Report['findings'][number]['what'][] = ['ROW_CHANGED', 'ROW_INSERTED', 'NOT_WITNESSED']
 const followMilliseconds = 1000
 const lookMilliseconds = 30_000
@@ -25,7 +28,7 @@ const tones: Record<Witness['state'], Tone> = { HERE: 'ok', AWAY: 'bad', NONE: '
 
 export function WitnessPart() {
   const request = useOperation(getWitness, {}, { refetchInterval: lookMilliseconds })
-  // Asked again soon while it is being verified.
+  // Poll faster while a verification is running.
   useOperation(getWitness, {}, { refetchInterval: followMilliseconds, enabled: (request.data?.verifying ?? null) !== null })
   return (
     <div className="page">
@@ -131,7 +134,7 @@ function Found({ report }: { report: Report }) {
   )
 }
 
-/** Whoever has this on paper can prove later that the journal was changed before it. */
+/** Shows the signed checkpoint. A printed copy can later prove that the journal before this point was changed. */
 function Paper({ end }: { end: NonNullable<Witness['end']> }) {
   const t = useT()
   return (

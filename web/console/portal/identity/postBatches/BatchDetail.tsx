@@ -66,7 +66,7 @@ export function BatchDetail({ batchId }: { batchId: string }) {
     q: { type: 'text', label: t('postBatches.searchPeople') },
     state: { type: 'one of', label: t('postBatches.state'), none: t('postBatches.anyState'), options: postProposalStates },
   })
-  // Read apart from the rows, so that searching does not blank the page.
+  // Load the summary separately from the rows, so that searching does not blank the page.
   const summary = useOperation(listPostProposals, { query: { batchId, limit: 1 } })
   const proposals = usePagedOperation(listPostProposals, { query: { ...filters.chosen, batchId, limit: 200 } })
   const exclusion = useExclusionColumn(excludedIds, setExcludedIds)

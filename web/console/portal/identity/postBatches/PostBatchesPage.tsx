@@ -1,4 +1,4 @@
-/** 批量授岗: the batches in scope, or the one that the address names. */
+/** Post batches (批量授岗): the list of batches in scope, or the batch named in the URL. */
 import type { z } from 'zod'
 import { listPostBatches, type PostBatch, postBatchStates } from '#contract/portal/postBatches'
 import { showMoment } from '../../../../shared/dates.ts'

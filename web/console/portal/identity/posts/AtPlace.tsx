@@ -1,4 +1,4 @@
-/** Who holds which post at an organisation; a post is opened beside the list, or given there. */
+/** Lists the posts at an organisation. The detail pane shows a post or grants a new one. */
 import { listPosts } from '#contract/portal/posts'
 import { newId } from '../../../../shared/device.ts'
 import { useT } from '../../../../shared/i18n.ts'

@@ -15,7 +15,10 @@ interface EndPostProps {
   onLeave: () => void
 }
 
-/** Asks once more, because it takes effect at once: whose post it is, and what the person can then no longer do. */
+/**
+ * Asks for confirmation before ending a post, which takes effect immediately unless it needs a second approver. Names the holder and the
+ * permissions they lose.
+ */
 export function EndPost({ post, onEnded, onLeave }: EndPostProps) {
   const t = useT()
   const localize = useLocalize()

@@ -1,4 +1,7 @@
-/** Gives a post. What reaches beyond a branch waits for a second person; the page says who, and where it stands. */
+/**
+ * Grants a post. A post with a scope wider than a branch needs a second approver; the form then names the approvers and links to the
+ * request.
+ */
 import { Button } from 'antd'
 import { grantPost } from '#contract/portal/posts'
 import { innerRoles, type Role, roleNames, roles } from '#contract/roles'
@@ -12,7 +15,7 @@ import { useUndo } from '../../../ui/undo.tsx'
 import type { Held } from './EndPost.tsx'
 
 interface Typed {
-  /** A post that the person holds here already; empty for somebody who is typed. */
+  /** Id of a post that the person already holds here. Empty if the user types a name and phone number. */
   holderOf: string
   name: string
   phone: string
@@ -23,11 +26,11 @@ interface Typed {
 
 interface GrantFormProps {
   place: { id: string; name: string }
-  /** Who is known here, by the posts they hold. */
+  /** Existing posts at this organisation, whose holders can be selected. */
   people: readonly Held[]
   postId: string
   onDone: () => void
-  /** Begins another one, under an id of its own. */
+  /** Starts another grant with a new id. */
   onAnother: () => void
 }
 

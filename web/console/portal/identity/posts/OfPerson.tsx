@@ -1,4 +1,4 @@
-/** The posts of one person, found by their whole number. Each look-up is counted and on record, so nothing is asked before the button is pressed. */
+/** Finds a person's posts by full phone number. Each lookup is counted and audited, so the page searches only on submit. */
 import { Button, Input, type InputRef } from 'antd'
 import { type FormEvent, useState } from 'react'
 import { findPostsOf } from '#contract/portal/posts'

@@ -1,4 +1,4 @@
-/** The organisation whose posts are looked at, found by characters, pinyin or initials; begins with the own one. */
+/** Selects the organisation whose posts are listed, by Chinese characters, pinyin or initials. Defaults to the user's own. */
 import { CaretDownOutlined } from '@ant-design/icons'
 import { Select } from 'antd'
 import { useState } from 'react'
@@ -10,7 +10,7 @@ import { showOption } from '../../../ui/field/OrganisationField.tsx'
 
 interface PlaceFieldProps {
   value: { id: string; name: string }
-  /** Undefined for the own organisation. */
+  /** Receives undefined for the user's own organisation. */
   onPlace: (organisationId: string | undefined) => void
 }
 

@@ -5,7 +5,7 @@ import { dynamicKey, useLanguage, useLocalize, useT } from '../../../../shared/i
 import { Facts } from '../../../ui/list/Facts.tsx'
 import { EndPost, type Held } from './EndPost.tsx'
 
-/** One post: whose it is, what it lets the person do, and how it is ended. */
+/** Shows a post's holder and permissions, with a button to end it. */
 export function PostPane({ post, onEnded }: { post: Held; onEnded: () => void }) {
   const t = useT()
   const localize = useLocalize()

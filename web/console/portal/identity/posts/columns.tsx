@@ -3,7 +3,7 @@ import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
 import type { Column } from '../../../ui/list/Rows.tsx'
 import type { Held } from './EndPost.tsx'
 
-/** @param first what tells the posts apart: at a place the person, of a person the place */
+/** @param first the column that distinguishes the rows: 'person' for an organisation's posts, 'place' for a person's posts */
 export function usePostColumns(first: 'person' | 'place'): Column<Held>[] {
   const t = useT()
   const localize = useLocalize()

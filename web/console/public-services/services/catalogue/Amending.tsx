@@ -1,4 +1,4 @@
-/** The last step of every amendment: from which day, by which document. Then it waits for a second person. */
+/** The last step of a catalogue amendment: its effective date and authorising document. The amendment then waits for a second approver. */
 import { type ReactNode, useState } from 'react'
 import { mostItemRows, mostItems, putAmendment } from '#contract/public-services/catalogue'
 import { type ItemRow, itemsInParts } from '#procedures/services'
@@ -13,7 +13,7 @@ import { useToday } from '../../../ui/field/today.ts'
 
 interface AmendingProps {
   agencyId: string
-  /** The rows of each item that is to have a new version. */
+  /** The rows of each item that gets a new version. */
   items: readonly ItemRow[][]
   act: string
   onLeave?: () => void
@@ -24,12 +24,12 @@ export function Amending({ agencyId, items, act, onLeave, children }: AmendingPr
   const t = useT()
   const [parts] = useState(() => itemsInParts(items, mostItems, mostItemRows).map((rows) => ({ amendmentId: newId(), rows })))
   const draft = useDraft('amendment', { from: addDays(useToday(), 1), source: '' })
-  /** Each part is agreed to by itself; sent again, none waits twice. */
+  /** Each batch is approved separately. Its id is fixed, so a retry creates no duplicate request. */
   const sending = useAsyncAction(async (laid: typeof draft.value) => {
     for (const [n, { amendmentId, rows }] of parts.entries()) {
       await call(putAmendment, { params: { agencyId, amendmentId }, body: { ...laid, rows } }).catch((error: unknown) => {
         if (!(error instanceof Problem) || error.code !== 'AGREEMENT_NEEDED') throw error
-        // The platform's sentence repeats every change, and these stand on the page already.
+        // Use a short message, because the server's message repeats every change that the page already shows.
         if (n === parts.length - 1) throw new Problem(error.code, error.status, t('catalogue.waits', { n: items.length, day: laid.from }))
       })
     }

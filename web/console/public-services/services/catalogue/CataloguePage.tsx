@@ -1,4 +1,4 @@
-/** 事项目录: every item of the installation, one of them or a workbook beside the list. */
+/** Service catalogue (事项目录): all service items. The detail pane shows one item or imports a workbook. */
 import { Button } from 'antd'
 import { getCatalogueBook } from '#contract/public-services/catalogue'
 import { getServedArea } from '#contract/directory/directory'
@@ -17,7 +17,7 @@ import { ItemRecord, LifeRecord } from './ItemRecord.tsx'
 import { ItemSheet } from './ItemSheet.tsx'
 import './translations.ts'
 
-/** The agency of this post, if it keeps the catalogue and the post is its head. */
+/** Returns the post's agency id if that agency manages the catalogue and the user is its head. */
 function useKeeper(): string | undefined {
   const { post } = useSession()
   const isHead = usePermission()('change:agency')

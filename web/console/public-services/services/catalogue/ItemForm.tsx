@@ -1,4 +1,4 @@
-/** The fields of an item that a top administrator edits. Its status suspends or cancels it. */
+/** Form in which a top administrator edits a service item. The status field suspends or cancels the item. */
 import { matters } from '#contract/directory/agencies'
 import type { ItemSummary } from '#contract/public-services/catalogue'
 import { putItem } from '#contract/directory/directory'
@@ -55,7 +55,7 @@ const toBody = ({ statutoryUnit, isInstant, promisedUnit, ...fields }: ReturnTyp
 
 interface ItemFormProps {
   organisationId: string
-  /** Without `service.`. */
+  /** The item code without the `service.` prefix. */
   code: string
   stored?: Stored
   onDone: () => void

@@ -1,4 +1,4 @@
-/** One item: all its elements as they hold today, its versions with what each changed, and the way to suspend or cancel it. */
+/** One service item: its current details, its version history, and buttons to suspend or cancel it. */
 import { Button } from 'antd'
 import { useState } from 'react'
 import { Link } from 'wouter'
@@ -17,7 +17,7 @@ import { Amending } from './Amending.tsx'
 
 type Whole = ReturnsOf<typeof getItemRecord>
 
-/** @param keeperId the agency in which whoever looks may amend the catalogue */
+/** @param keeperId the agency for which the user may amend the catalogue, if any */
 export function ItemRecord({ code, keeperId }: { code: string; keeperId: string | undefined }) {
   const localize = useLocalize()
   const request = useOperation(getItemRecord, { params: { code } })
@@ -50,7 +50,7 @@ export function ItemRecord({ code, keeperId }: { code: string; keeperId: string 
   )
 }
 
-/** One thing in life has no elements of its own: it changes with its items. */
+/** Shows a life-event bundle (一件事). It has no details of its own and changes when its items change. */
 export function LifeRecord({ code, onOpen }: { code: string; onOpen: (code: string) => void }) {
   const t = useT()
   const localize = useLocalize()
@@ -124,7 +124,7 @@ function Versions({ version: shown, versions }: Whole) {
   )
 }
 
-/** Another status is a version that differs in nothing else. */
+/** Changes an item's status by creating a version that differs only in status. */
 function Status({ agencyId, rows }: { agencyId: string; rows: Whole['rows'] }) {
   const t = useT()
   const [next, setNext] = useState<(typeof itemStatuses)[number]>()

@@ -1,4 +1,4 @@
-/** Items from a workbook: read and tried on the server, and handed in only once somebody has seen what each row does. */
+/** Imports service items from a workbook. The server does a dry run, and the user sees the effect of each row before submitting. */
 import { useState } from 'react'
 import { mostItemRows, mostItems, readAmendmentFile, tryAmendment } from '#contract/public-services/catalogue'
 import type { ReturnsOf } from '#contract/operation'

@@ -83,7 +83,7 @@ export function ItemsPage() {
   )
 }
 
-/** @param code that of the procedure, with `service.` */
+/** @param code the procedure code, including the `service.` prefix */
 function StoredItem({ organisationId, code, onClose }: { organisationId: string; code: string; onClose: () => void }) {
   const record = useOperation(getItemRecord, { params: { code } })
   return (

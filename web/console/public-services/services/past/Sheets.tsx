@@ -9,7 +9,7 @@ import { Ask } from '../../../ui/field/Ask.tsx'
 import { FormError } from '../../../ui/field/Field.tsx'
 import { useUndo } from '../../../ui/undo.tsx'
 
-/** The sheets that were brought in, to be taken back. */
+/** Lists the imported spreadsheets of past cases, each with a button to undo the import. */
 export function Sheets({ organisationId }: { organisationId: string }) {
   const t = useT()
   const language = useLanguage()

@@ -1,4 +1,7 @@
-/** 上门清单: house by house what the agent fetches and brings. A line opens its case, and goes when the step is taken there; on paper it has a box to tick. */
+/**
+ * Home visit list (上门清单): what the station's agent collects and delivers at each household. A row opens its case and disappears when
+ * the step is taken. The printed list has checkboxes.
+ */
 import type { ReturnsOf } from '#contract/operation'
 import { errands, listRound } from '#contract/public-services/services'
 import { showDay } from '../../../../shared/dates.ts'

@@ -1,4 +1,4 @@
-/** 述职评议 on the phone: a secretary's own report and its result, or the reports that one hears and the secret ballot on them. */
+/** Secretary appraisal (述职评议). A secretary sees their own report and result. A voter sees all reports and the secret ballot. */
 import { type FormEvent, useEffect, useState } from 'react'
 import type { z } from 'zod'
 import { getMyAppraisal, type MyAppraisal, putMyWords } from '#contract/appraisal/appraisals'
@@ -103,7 +103,7 @@ interface WordsProps {
   params: Address
   sent: string
   before: string
-  /** What is written and not sent stays on this phone, sealed; null once it is sent. */
+  /** Saves the unsent draft, encrypted, on this device. Pass null after sending. */
   keep: (words: string | null) => void
 }
 
@@ -146,7 +146,7 @@ function Words({ params, sent, before, keep }: WordsProps) {
   )
 }
 
-/** A meeting lasts hours: what is marked stays on this phone, sealed, until it is in the box. */
+/** Ballot form. A meeting lasts hours, so the choices are stored encrypted on the device until the ballot is cast. */
 function Ballot({ params, heard }: { params: Address; heard: Mine['heard'] }) {
   const t = useT()
   const { accountId } = useSession().me
@@ -215,7 +215,7 @@ function Ballot({ params, heard }: { params: Address; heard: Mine['heard'] }) {
   )
 }
 
-/** Whoever opens it after the box was lost hands their ballot in again. */
+/** Confirms that the ballot was cast, and resubmits it if the ballot box was lost in the meantime. */
 function Cast() {
   const t = useT()
   const { accountId } = useSession().me

@@ -1,4 +1,4 @@
-/** 年终考核 on the phone of whoever answers for a unit. Fetched when it is first opened. */
+/** Year-end assessment page (年终考核) for the person responsible for an assessed unit. Lazy-loaded. */
 import { Link, useLocation, useParams } from 'wouter'
 import { AssessedPage } from '../../../../shared/appraisal/assessments/assessed/AssessedPage.tsx'
 import { useT } from '../../../../shared/i18n.ts'

@@ -1,4 +1,4 @@
-/** 我的考核安排 on the phone. Fetched when it is first opened. */
+/** The user's assessment schedule (我的考核安排). Lazy-loaded. */
 import { listMyAssessing } from '#contract/appraisal/panels'
 import { Diary } from '../../../../shared/appraisal/assessments/panels/Diary.tsx'
 import { useT } from '../../../../shared/appraisal/assessments/panels/translations.ts'

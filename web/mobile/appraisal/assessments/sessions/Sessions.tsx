@@ -1,4 +1,4 @@
-/** 考核 on the phone of an expert: their sessions, and the room of one. */
+/** Assessment page (考核) for an expert: the list of their sessions, or the room of one session. */
 import { holds } from '#contract/roles'
 import { useT } from '../../../../shared/i18n.ts'
 import { useSession } from '../../../../shared/session.tsx'

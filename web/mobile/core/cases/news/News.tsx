@@ -1,4 +1,4 @@
-/** 资讯和公开: everything that can be read, one kind at a time if somebody likes, and of it some columns. For everybody, signed in or not. */
+/** Public list of news and disclosures (资讯和公开), with filters for kind and column. Needs no sign-in. */
 import { useLocation, useSearch } from 'wouter'
 import { listShown } from '#contract/core/publicCases'
 import { showDay } from '../../../../shared/dates.ts'
@@ -20,10 +20,10 @@ export function News() {
   const language = useLanguage()
   const [, navigate] = useLocation()
   const address = new URLSearchParams(useSearch())
-  // Members come with the code of their county.
+  // Links for members include their county code.
   const county = /^\d{6}$/.exec(address.get('in') ?? '')?.[0]
   const asked = useNews(county)
-  // The newest lie on the phone; older ones are fetched for whoever asks.
+  // The newest items are cached on the device. Older ones are fetched on request.
   const older = usePagedOperation(listShown, { query: { limit: 50, county } }, { enabled: false })
   const all = older.data?.items ?? asked.data?.items ?? []
   const hasMore = older.data === undefined ? typeof asked.data?.next === 'string' : older.hasNextPage
@@ -32,7 +32,7 @@ export function News() {
   const ofKind = all.filter(({ procedure }) => kind === '' || procedure === kind)
   const columns = new Map(kind === '' ? [] : ofKind.map(({ column }) => [column.zh, localize(column)]))
   const chosen = address.getAll('column').filter((column) => columns.has(column))
-  /** “Back” from an article finds the same choice; to choose is no step of its own. */
+  /** Stores the filters in the URL, so that they survive a return from an article. Adds no history entry. */
   const choose = (next: string, only: readonly string[]) => {
     const query = [...(county === undefined ? [] : [['in', county]]), ['kind', next], ...only.map((column) => ['column', column])]
     navigate(`/news?${new URLSearchParams(query).toString()}`, { replace: true })

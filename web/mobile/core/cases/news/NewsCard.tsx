@@ -1,4 +1,4 @@
-/** The newest of what can be read, on the first page. */
+/** The latest news on the home page. */
 import { showDay } from '../../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
 import { useSession } from '../../../../shared/session.tsx'

@@ -1,4 +1,4 @@
-/** One thing that can be read: what it says, what others asked about it, and what one may do about it oneself. */
+/** One published item: its content, public comments, and links to related procedures. */
 import { Link } from 'wouter'
 import { getProcedure } from '#contract/core/procedures'
 import { getShown, getShownFile } from '#contract/core/publicCases'
@@ -16,7 +16,7 @@ import { Page } from '../../../ui/Page.tsx'
 import { Article } from '../../../party-life/study/Article.tsx'
 import '../../../party-life/study/study.css'
 
-/** So long is a text that is read, and not looked up. */
+/** Text longer than this many characters is shown as an article instead of a table row. */
 const longText = 40
 
 export function NewsPage({ id }: { id: string }) {

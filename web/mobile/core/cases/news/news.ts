@@ -1,9 +1,9 @@
-/** What is asked for the list: the same on the page, on the first page and on the shelf of the phone. */
+/** The news query. The news page, the home page and the offline cache must all use the same parameters. */
 import { listShown } from '#contract/core/publicCases'
 import { useOperation } from '../../../../shared/query.ts'
 
 const mostShown = 20
 
-/** What can be read in a county; everywhere without one. */
+/** Loads the latest published items of a county, or of all counties if none is given. */
 export const useNews = (county: string | undefined) =>
   useOperation(listShown, { query: { limit: mostShown, ...(county === undefined ? {} : { county }) } })

@@ -1,4 +1,4 @@
-/** Who looks after many organisations: which of them could use a hand, and the ways to everything else about them. */
+/** Page for users who supervise many organisations: lists those that need help, with links to meetings and the console. */
 import { Suspense } from 'react'
 import { listToHelp } from '#contract/party-life/duties'
 import { useLocalize, useT } from '../../../../shared/i18n.ts'
@@ -28,7 +28,10 @@ export function Below() {
   )
 }
 
-/** Who below has waited longest for something that is due, with what one can do. @param most so many only, with the way to the others */
+/**
+ * Lists subordinate organisations with overdue duties, longest waiting first, with ways to contact them.
+ * @param most shows only this many, with a link to the full list
+ */
 export function Behind({ organisationId, most }: { organisationId: string; most?: number }) {
   const t = useT()
   const localize = useLocalize()

@@ -1,4 +1,7 @@
-/** 办件: the cases that wait for my office, the first due first; any other is found by name or number. Below them what whoever is on duty needs. */
+/**
+ * Case inbox (办件): cases that wait for the user's office, earliest deadline first. Also has a search by name or number and links for
+ * on-duty staff.
+ */
 import { useState } from 'react'
 import { listCases, numberInParts } from '#contract/core/cases'
 import { listProcedures } from '#contract/core/procedures'
@@ -26,7 +29,7 @@ export function Desk() {
   })
   const rows = request.data?.pages.flatMap(({ items }) => items)
   const kinds = useOperation(listProcedures, {}).data?.items
-  // What people have applied for is judged at a desk.
+  // Reports and governance cases open in the mobile app. Residents' applications are reviewed in the console.
   const pageOf = (id: string, procedure: string) => {
     if (procedure === 'report') return `/reports/${id}`
     const isOwnWork = kinds?.some(({ code, area }) => code === procedure && area === 'governance')

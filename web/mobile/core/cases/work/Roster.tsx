@@ -1,4 +1,4 @@
-/** 值班表: who is on duty when, at my office and below it, each with the telephone to ring. */
+/** Duty roster (值班表): shifts at the user's office and its subordinates, with phone numbers. */
 import { Suspense } from 'react'
 import { listEntries } from '#contract/directory/registers'
 import { useT } from '../../../../shared/i18n.ts'

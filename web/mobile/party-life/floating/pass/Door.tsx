@@ -1,4 +1,4 @@
-/** 门口核验: scan, read, decide. The pass is checked without a network; whether somebody comes in is decided by a person and never by this page. */
+/** Door check page (门口核验): scans and verifies a pass offline. The user decides whether to admit the holder; the page never does. */
 import { type ChangeEvent, type FormEvent, useEffect, useRef, useState } from 'react'
 import { putDoorCheck } from '#contract/party-life/passes'
 import { type Trust, type Verdict, verify } from '#pass'
@@ -25,9 +25,9 @@ import { platformNow } from './copy.ts'
 import { Checks, decisionOf, useLocal } from './DoorChecks.tsx'
 import './pass.css'
 
-/** So long after a decision the camera does not read the same pass again: its holder is still walking past. */
+/** After a decision, the camera ignores the same pass for this long, because its holder is still walking past. */
 const passingMilliseconds = 15_000
-/** Longer texts are no pass, and are not sent. */
+/** Text longer than this cannot be a pass and is truncated before sending. */
 const mostLetters = 1200
 
 export function Door(path: GatheringPath) {
@@ -59,7 +59,7 @@ interface Seen {
   note: string
 }
 
-/** The number printed on a pass or a letter, read out at the door. */
+/** Matches the number printed on a pass or letter, which the holder may read out. */
 const isNumber = (text: string) => /^\s*Z?\d{6}-?\d{4}-?\d{4}\s*$/i.test(text)
 
 function Checking({ gathering }: { gathering: Gathering }) {
@@ -87,7 +87,7 @@ function Checking({ gathering }: { gathering: Gathering }) {
       if (passing) return
       setTrouble('')
       setDone(undefined)
-      // Looked at once more, what was refused is the same check.
+      // Retrying a rejected check reuses its ID.
       const again = refused?.body.presented === text.slice(0, mostLetters)
       const { name = '', note = '' } = again ? refused.body : {}
       setSeen({ id: again ? refused.params.checkId : newId(), text, verdict, name, note })
@@ -105,7 +105,7 @@ function Checking({ gathering }: { gathering: Gathering }) {
     setDone(check)
     setSeen(undefined)
     const body = { presented: text.slice(0, mostLetters), deviceAt: check.at, admitted, name, note }
-    // Written down at once and sent behind it: at a door nobody waits for a network.
+    // The check is stored at once and sent in the background, so that people at the door never wait for the network.
     run({ params: { organisationId, gatheringId, checkId: id }, body }).then(
       () => redraw((n) => n + 1),
       () => {
@@ -166,7 +166,7 @@ interface OtherWaysProps {
   onTrouble: (trouble: string) => void
 }
 
-/** A picture, a pasted text, a hand scanner, which types. */
+/** Alternatives to the camera: an image file, pasted text, or a handheld scanner that acts as a keyboard. */
 function OtherWays({ onText, onTrouble }: OtherWaysProps) {
   const t = useT()
   const [typed, setTyped] = useState('')
@@ -218,7 +218,7 @@ interface DecisionProps {
   onBack: () => void
 }
 
-/** What was found, and what a person does about it. */
+/** Shows the verification result with the admit and refuse buttons. */
 function Decision({ seen: { text, verdict, ...written }, gatheringId, trust, onDecide, onBack }: DecisionProps) {
   const t = useT()
   const language = useLanguage()
@@ -279,7 +279,7 @@ function Decision({ seen: { text, verdict, ...written }, gatheringId, trust, onD
   )
 }
 
-/** How old the lists are by which passes are checked here. */
+/** Shows the age of the trust lists that verify passes on this device. */
 function TrustLine({ kept: { state, trust } }: { kept: KeptTrust }) {
   const t = useT()
   const language = useLanguage()

@@ -12,7 +12,7 @@ import { type Check, checksOf, waitingOf, whoIn } from './checks.ts'
 
 export const decisionOf = ({ admitted }: { admitted: boolean }) => (admitted ? 'admitted' : 'refused')
 
-/** Checks made here: those of this opening of the app, and those that wait since before it. */
+/** Returns the checks made on this device: those since the app started, and earlier ones still in the outbox. */
 export function useLocal(gatheringId: string, trust: Trust): readonly Check[] {
   const { waiting } = useSync()
   const made = checksOf(gatheringId)
@@ -33,13 +33,13 @@ export function useLocal(gatheringId: string, trust: Trust): readonly Check[] {
   return [...made, ...(older.length > 0 ? (read.data ?? []) : [])].toSorted((one, other) => other.at.localeCompare(one.at))
 }
 
-/** What the platform knows of a pass that was not simply good: of a number nobody at the door could tell. */
+/** Shows the server's verdict unless it is valid. A typed pass number can be verified only by the server. */
 function Said({ check }: { check: ReturnsOf<typeof putDoorCheck> | undefined }) {
   const localize = useLocalize()
   return check === undefined || check.outcome.startsWith('VALID') ? null : <small>{localize(check.sentence)}</small>
 }
 
-/** What was decided at this door: here, and on other phones. */
+/** Lists the gathering's door checks from this device and from other devices. */
 export function Checks({ organisationId, gatheringId, trust }: { organisationId: string; gatheringId: string; trust: Trust }) {
   const t = useT()
   const language = useLanguage()

@@ -1,4 +1,4 @@
-/** 我的活动证: bound to this phone once, then shown anywhere, also without a network. */
+/** Activity pass page (我的活动证). The member binds the pass to this device once and can then show it offline. */
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { Link } from 'wouter'
@@ -28,7 +28,7 @@ import './pass.css'
 
 type PassOf = NonNullable<Registration['pass']>
 
-/** A pass that ends within so many days is to be renewed. */
+/** Show a renewal reminder when the pass expires within this many days. */
 const renewDays = 45
 
 export function Pass() {
@@ -63,7 +63,7 @@ type Held = Holder & { kept: { copy: CopyOf } }
 
 const hasCopy = (holder: Holder | null | undefined): holder is Held => holder?.kept.copy !== null && holder?.kept.copy !== undefined
 
-/** No pass yet: what it takes to get one. */
+/** Explains how to get a pass. */
 function Without({ registration }: { registration: Registration | null }) {
   const t = useT()
   const next = registration === null ? null : nextNameOf(registration)
@@ -77,7 +77,7 @@ function Without({ registration }: { registration: Registration | null }) {
   )
 }
 
-/** Suspended, taken back, ended: in words, and what to do. No code is shown that would only be refused. */
+/** Explains a suspended, revoked or ended pass and what to do next. Shows no QR code, because it would be rejected. */
 function Resting({ pass }: { pass: PassOf }) {
   const t = useT()
   const language = useLanguage()
@@ -100,7 +100,7 @@ function Resting({ pass }: { pass: PassOf }) {
   )
 }
 
-/** Putting it on this phone: what follows is said before. */
+/** Binds the pass to this device and tracks the loading and error state. */
 function useBind() {
   const bind = useBinding()
   const [busy, setBusy] = useState(false)
@@ -159,13 +159,16 @@ function Private() {
 interface BoundProps {
   holder: Held
   copy: CopyOf
-  /** As the platform says; undefined without a network. */
+  /** The pass according to the server; undefined when offline. */
   pass: PassOf | undefined
 }
 
 type Trouble = 'REPLACED' | 'ELSEWHERE' | 'EXPIRED' | 'ISSUER'
 
-/** What a host would find, in the order of what is to be done about it; a copy that is good is only `COPY` to it without the proof. */
+/**
+ * Maps verification outcomes to problems that the holder must fix. A valid copy without a holder proof gives `COPY`, which is not a
+ * problem.
+ */
 const troubles: Partial<Record<Outcome, Trouble>> = {
   REVOKED: 'ELSEWHERE',
   EXPIRED: 'EXPIRED',
@@ -173,7 +176,7 @@ const troubles: Partial<Record<Outcome, Trouble>> = {
   ISSUER_EXPIRED: 'ISSUER',
 }
 
-/** Would a host still take the copy on this phone? Checked here by the lists hosts check by, so that its owner knows before the door. */
+/** Verifies the stored copy with the same trust lists that hosts use, so the member learns of a problem before reaching the door. */
 function useTrouble(copy: CopyOf, pass: PassOf | undefined): Trouble | undefined {
   const { trust } = useTrust()
   const found = useQuery({

@@ -1,4 +1,4 @@
-/** The pass as a code for the door: a new proof by this phone every ten seconds, black on white whatever the theme. */
+/** The pass as a QR code, with a new holder proof every ten seconds. Always black on white, in any theme. */
 import { useEffect, useState } from 'react'
 import { fromBase45, present, qrLevel } from '#pass'
 import { CodePicture } from '../../../../shared/CodePicture.tsx'
@@ -8,19 +8,19 @@ import { useAwake } from '../../../../shared/useAwake.ts'
 
 const freshSeconds = 10
 const tickMilliseconds = 1000
-/** Of the text of a copy, before its bytes. */
+/** The prefix before the Base45 payload of a pass copy. */
 const mark = 'YGL1:'
 
 export const bytesOf = (text: string): Uint8Array => fromBase45(text.slice(mark.length))
 
 interface Shown {
   text: string
-  /** When it was made, by this phone. */
+  /** Creation time by the device clock, in epoch milliseconds. */
   at: number
 }
 
 interface ShownCodeProps {
-  /** `YGL1:…`. */
+  /** The encoded pass copy, `YGL1:…`. */
   text: string
   privateKey: CryptoKey
   label: string
@@ -47,7 +47,7 @@ export function ShownCode({ text, privateKey, label }: ShownCodeProps) {
     }
     const tick = () => {
       const age = Math.floor((Date.now() - made) / 1000)
-      // A clock that was set back counts as old too.
+      // Also renew if the clock was set back.
       if (age >= freshSeconds || age < 0) void renew()
       else setLeft(freshSeconds - age)
     }

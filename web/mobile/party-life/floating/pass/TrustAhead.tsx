@@ -1,4 +1,4 @@
-/** Draws nothing: once a day, the lists that passes are checked by come onto the phones of those who may stand at a door without a network. */
+/** Downloads the trust lists once a day for users who may have to check passes offline. Renders nothing. */
 import { useEffect } from 'react'
 import { SealedStore } from '../../../../shared/offline/encryptedStore.ts'
 import { useSync } from '../../../../shared/offline/useSync.ts'

@@ -1,4 +1,4 @@
-/** The same pass as an SD-JWT VC, for software of others that reads that and not ours. */
+/** Exports the pass as an SD-JWT VC, for third-party software that cannot read the native format. */
 import { useState } from 'react'
 import { useT } from '../../../../shared/i18n.ts'
 import { BottomSheet } from '../../../ui/Sheet.tsx'

@@ -1,6 +1,6 @@
 /**
- * Checks made on this phone at the door of one gathering, for as long as the app is open. What is kept longer is the act in the outbox, with
- * the presented text and nothing else about the pass.
+ * In-memory list of this device's door checks for each gathering. Only the outbox command outlives the app, and it holds no pass data
+ * except the presented text.
  */
 import { putDoorCheck } from '#contract/party-life/passes'
 import type { Verdict } from '#pass'
@@ -8,21 +8,21 @@ import type { Waiting } from '../../../../shared/offline/exchange.ts'
 
 export interface Check {
   id: string
-  /** Of the copy; undefined for what nobody trusted signed. */
+  /** Undefined if the pass was not signed by a trusted issuer. */
   copyId: string | undefined
   name: string
   branch: string
   admitted: boolean
-  /** By this phone's clock. */
+  /** Time by the device clock. */
   at: string
 }
 
 const made = new Map<string, readonly Check[]>()
 
-/** Newest first. */
+/** Returns a gathering's checks, newest first. */
 export const checksOf = (gatheringId: string): readonly Check[] => made.get(gatheringId) ?? []
 
-/** Takes a check, in place of one with the same id. */
+/** Adds a check, replacing any with the same ID. */
 export function keepCheck(gatheringId: string, check: Check): void {
   made.set(gatheringId, [check, ...checksOf(gatheringId).filter(({ id }) => id !== check.id)])
 }
@@ -41,13 +41,13 @@ interface Sent {
   name?: string
 }
 
-/** Checks of a gathering that wait to be sent. */
+/** Returns a gathering's checks that are still in the outbox. */
 export const waitingOf = (waiting: readonly Waiting[], gatheringId: string): (Sent & { id: string })[] =>
   waiting
     .filter(({ operation, params }) => operation === putDoorCheck.id && params['gatheringId'] === gatheringId)
     .map(({ params, body }) => ({ ...(body as Sent), id: params['checkId'] ?? '' }))
 
-/** What a verdict says of whose pass it was. */
+/** Extracts the holder's details from a verdict. */
 export const whoIn = ({ pass }: Verdict): Pick<Check, 'copyId' | 'name' | 'branch'> => ({
   copyId: pass?.copyId,
   name: pass?.name ?? '',

@@ -1,6 +1,6 @@
 /**
- * The activity pass on this phone: a key on P-256 that cannot be taken out, and the copy of the pass bound to it. Kept with what the phone
- * keeps sealed for its owner, and gone when they sign out.
+ * The activity pass on this device: a non-extractable P-256 key and the pass copy bound to it. Both are in the user's encrypted store and
+ * are deleted on sign-out.
  */
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import type { z } from 'zod'
@@ -15,10 +15,10 @@ import { useSession } from '../../../../shared/session.tsx'
 type PassCopy = z.output<typeof PassCopyShape>
 
 interface Kept {
-  /** The public half of the key. */
+  /** Coordinates of the public key. */
   x: string
   y: string
-  /** A copy that was asked for and whose answer may have been lost; asked for again under the same id. */
+  /** The ID of a requested copy whose response may have been lost. A retry uses the same ID. */
   asked: string | null
   copy: (PassCopy & { issuerName: string }) | null
 }
@@ -30,7 +30,7 @@ export interface Holder {
 
 const queryKey = (accountId: string) => ['pass', accountId]
 
-/** The copy on this phone, null when there is none. */
+/** Loads the key and pass copy from this device. The data is null if there is no key. */
 export function useCopy() {
   const { accountId } = useSession().me
   return useQuery({
@@ -45,13 +45,16 @@ export function useCopy() {
 const holderIn = async (store: SealedStore) => (await store.pass()) as Holder | undefined
 
 async function newHolder(): Promise<Holder> {
-  // Not extractable: nobody, this page included, ever sees the private part.
+  // Non-extractable: no code, including this page, can read the private key.
   const { privateKey, publicKey } = await crypto.subtle.generateKey({ name: 'ECDSA', namedCurve: 'P-256' }, false, ['sign', 'verify'])
   const { x = '', y = '' } = await crypto.subtle.exportKey('jwk', publicKey)
   return { privateKey, kept: { x, y, asked: null, copy: null } }
 }
 
-/** Puts the pass on this phone; the copy on the phone before ends. @throws Problem */
+/**
+ * Binds the pass to this device, which revokes the copy on the previous device.
+ * @throws Problem
+ */
 async function bind(store: SealedStore, issuerName: string): Promise<void> {
   const { privateKey, kept } = (await holderIn(store)) ?? (await newHolder())
   const copyId = kept.asked ?? newId()
@@ -60,13 +63,13 @@ async function bind(store: SealedStore, issuerName: string): Promise<void> {
     const copy = await call(bindPass, { params: { copyId }, body: { kty: 'EC', crv: 'P-256', x: kept.x, y: kept.y } })
     await store.keepPass(privateKey, { ...kept, asked: null, copy: { ...copy, issuerName } })
   } catch (error) {
-    // Refused: the next attempt is another one. Not reached: it may have arrived, so it is asked for again.
+    // After a rejection, the next attempt needs a new ID. After a network error the request may have arrived, so keep the ID.
     if (error instanceof Problem && !passes(error)) await store.keepPass(privateKey, { ...kept, asked: null })
     throw error
   }
 }
 
-/** Binds the pass to this phone, and reads it again. */
+/** Returns a function that binds the pass to this device and reloads it. */
 export function useBinding(): (issuerName: string) => Promise<void> {
   const { accountId } = useSession().me
   const queries = useQueryClient()
@@ -76,5 +79,5 @@ export function useBinding(): (issuerName: string) => Promise<void> {
   }
 }
 
-/** Now by the platform's clock, as far as this phone knows it: a proof of half a minute bears no clock that is off. */
+/** Returns the estimated server time. A holder proof is valid for only 30 seconds, so a wrong device clock would break it. */
 export const platformNow = (): Date => new Date(Date.now() + (syncNow().offsetMs ?? 0))

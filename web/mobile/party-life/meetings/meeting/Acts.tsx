@@ -1,4 +1,4 @@
-/** What can be done with a gathering now, by this person in this post: one main thing under the thumb, the rest beside it. */
+/** Action bar of a gathering: the actions that the active post may take now, with one primary button. */
 import { useState } from 'react'
 import { Link } from 'wouter'
 import { answerNotice } from '#contract/party-life/attendance'
@@ -24,11 +24,11 @@ type Opened = 'more' | 'confirm' | 'amend' | Call
 
 interface Act {
   words: string
-  /** The page where it is done, or the sheet, or what does it at once. */
+  /** An action links to a page (`href`), opens a sheet (`opens`) or runs at once (`onDo`). */
   href?: string
   opens?: Opened
   onDo?: () => Promise<unknown>
-  /** Under the thumb. */
+  /** Marks the primary button. */
   main?: boolean
 }
 
@@ -46,7 +46,7 @@ export function Acts({ gathering, my }: ActsProps) {
 
   const own = attendingPost(me.posts, organisationId)
   if (gathering.may.length === 0 && my !== undefined && own !== undefined && own.id !== post?.id && isPossible('leave', state)) {
-    // Somebody on the roster who acts in another post: signing in and asking for leave belong to the member's post.
+    // The user is on the roster but acts in another post. Signing in and requesting leave need the member post.
     return (
       <button type="button" className="button outline wide" onClick={() => choosePost(own.id)}>
         {t('mobile.post.asMember')}
@@ -143,5 +143,5 @@ function ActButton({ act, busy, onOpen }: { act: Act; busy: boolean; onOpen: (sh
   )
 }
 
-/** What is refused stands above the buttons. */
+/** Ignores the rejected promise, because the error is already displayed above the buttons. */
 const quietly = (act: () => Promise<unknown>) => () => void act().catch(() => {})

@@ -1,4 +1,4 @@
-/** The record check, before signing and before confirming: sentences to think about. It hinders nothing and is kept nowhere. */
+/** Shows the record check's suggestions before signing or confirming. They block nothing and are not stored. */
 import { checkRecord } from '#contract/party-life/record'
 import { useLocalize, useT } from '../../../../shared/i18n.ts'
 import { useOperation } from '../../../../shared/query.ts'

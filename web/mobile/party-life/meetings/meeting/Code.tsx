@@ -1,4 +1,4 @@
-/** The rotating sign-in code for the wall or the table: big, always fresh, and who has just signed in. */
+/** Displays the rotating sign-in QR code for the meeting room, and the latest sign-ins. */
 import { getSignInCode } from '#contract/party-life/attendance'
 import { CodePicture } from '../../../../shared/CodePicture.tsx'
 import { showTime } from '../../../../shared/dates.ts'
@@ -10,7 +10,7 @@ import { Page } from '../../../ui/Page.tsx'
 import { type Gathering, type GatheringPath, isPresent, pathOf } from './gathering.ts'
 import { WithGathering } from './WithGathering.tsx'
 
-/** A code is shown well before the one before it ends. */
+/** Fetch the next code well before the current one expires. */
 const freshMilliseconds = 15_000
 
 export function Code(path: GatheringPath) {
@@ -20,7 +20,7 @@ export function Code(path: GatheringPath) {
     <WithGathering {...path} title={t('mobile.code.title')}>
       {(gathering) => (
         <Page title={t('mobile.code.title')} back={pathOf(gathering)}>
-          {/* One that could not be renewed does not work any more. */}
+          {/* Hide the code if the refresh failed, because it will have expired. */}
           <QueryBoundary asked={{ ...request, data: request.isError ? undefined : request.data }}>
             {(code) => (
               <section className="card code">
@@ -39,7 +39,7 @@ export function Code(path: GatheringPath) {
   )
 }
 
-/** Whoever has just signed in sees their name. */
+/** Lists the latest sign-ins, so that members can see that theirs worked. */
 function Came({ gathering }: { gathering: Gathering }) {
   const t = useT()
   const language = useLanguage()

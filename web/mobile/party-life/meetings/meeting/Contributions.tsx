@@ -1,4 +1,4 @@
-/** What members said from the way, and what whoever writes the record decides on it. */
+/** Lists contributions that members sent remotely, with the recorder's decision on each. */
 import { useContributions } from '../../../../shared/party-life/meetings/contributions.ts'
 import { showMoment } from '../../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
@@ -6,7 +6,7 @@ import { Voice } from '../../../../shared/party-life/meetings/Voice.tsx'
 import { ErrorMessage } from '../../../ui/Wrong.tsx'
 import type { Gathering } from './gathering.ts'
 
-/** Made on the way, received when there was a network again. */
+/** If a contribution arrived more than this long after it was made offline, also show the arrival time. */
 const lateMilliseconds = 600_000
 
 export function Contributions({ gathering }: { gathering: Gathering }) {

@@ -1,4 +1,6 @@
-/** 长期免到 and 送学上门: once a year who need not ask for leave each time, and when the branch went to them. */
+/**
+ * Manages yearly attendance exemptions (长期免到), which replace individual leave requests, and home visits to exempt members (送学上门).
+ */
 import { useState } from 'react'
 import { exemptionReasons, listExemptions, putExemption, putHomeVisit } from '#contract/party-life/exemptions'
 import { leaveReasons } from '#contract/party-life/meetings'
@@ -31,7 +33,7 @@ export function Exemptions() {
   const items = request.data?.items ?? []
   const refused = useRefused(putExemption, { organisationId })
   const visit = useRefused(putHomeVisit, { organisationId })
-  // What came back refused is open again, until it is closed.
+  // Reopen the form of a rejected command until the user closes it.
   const [wanted, setAdding] = useState<boolean>()
   const adding = wanted ?? (refused !== undefined && refused.body.version === undefined)
   const [visited, setVisiting] = useState<Item | null>()
@@ -122,7 +124,7 @@ function Person({ item, organisationId, onVisit }: { item: Item; organisationId:
 interface AddProps {
   organisationId: string
   known: readonly Item[]
-  /** What was sent here and refused. */
+  /** A rejected submission that prefills the form. */
   refused: Refused<typeof putExemption> | undefined
   onClose: () => void
 }
@@ -134,7 +136,7 @@ function Add({ organisationId, known, refused, onClose }: AddProps) {
   const [exemptionId] = useState(() => refused?.params.exemptionId ?? newId())
   const answers = useAnswers({ memberId: refused?.body.memberId ?? '', reason: refused?.body.reason ?? 'AGE_OR_DISABILITY' })
   const { run, busy, problem } = useAction(putExemption)
-  // Nobody exempts themselves.
+  // Users cannot exempt themselves.
   const taken = new Set([me.member?.memberId, ...known.filter(({ endedOn }) => endedOn === null).map(({ memberId }) => memberId)])
   const free = people.filter(({ id }) => !taken.has(id))
   return (
@@ -168,7 +170,7 @@ function Add({ organisationId, known, refused, onClose }: AddProps) {
 interface VisitProps {
   organisationId: string
   item: Item
-  /** What was sent here and refused. */
+  /** A rejected submission that prefills the form. */
   refused: Refused<typeof putHomeVisit> | undefined
   onClose: () => void
 }

@@ -1,4 +1,4 @@
-/** What this gathering has just fulfilled: entered once, counted everywhere. */
+/** Lists the duties that this gathering counts towards. */
 import { dutyName } from '../../../../shared/party-life/duties/ruleName.ts'
 import { useEffect, useState } from 'react'
 import { listDuties } from '#contract/party-life/duties'
@@ -9,7 +9,7 @@ import type { Duty } from '../../../../shared/party-life/duties/duties.ts'
 import { periodName } from '../../../../shared/period.ts'
 import type { Gathering } from './gathering.ts'
 
-/** Duties follow the confirmation within a second; asked again until this gathering stands in one. */
+/** The duties projection updates about a second after confirmation. Poll until a duty includes this gathering. */
 const followMilliseconds = 1500
 const followAtMostMilliseconds = 9000
 

@@ -1,4 +1,4 @@
-/** Asking for leave: a reason in one tap, a note for those who want to say more. */
+/** Leave request form: a reason and an optional note. */
 import type { FormEvent } from 'react'
 import { useLocation } from 'wouter'
 import { askLeave } from '#contract/party-life/attendance'

@@ -1,4 +1,4 @@
-/** One gathering on one page, from notice to archive: what it is, where it stands, and the one thing to do next. */
+/** Detail page of a gathering in any state, from notice to archive, with the next action. */
 import { lazy, Suspense, useState } from 'react'
 import { Link, useLocation } from 'wouter'
 import { attendanceStates, capacities, gatheringModes, leaveReasons, segmentKinds } from '#contract/party-life/meetings'
@@ -134,7 +134,7 @@ function Notice({ gathering }: { gathering: Gathering }) {
   )
 }
 
-/** Is each segment valid, by how many, by which article: the platform's own sentences. */
+/** Shows the server's verdict for each segment: whether it is valid, the counts and the rule. */
 function Verdicts({ gathering }: { gathering: Gathering }) {
   const t = useT()
   const localize = useLocalize()
@@ -190,7 +190,7 @@ function Agenda({ gathering }: { gathering: Gathering }) {
   )
 }
 
-/** For members: numbers, not other people's reasons. */
+/** Ordinary members see only attendance counts, not other members' reasons for leave. */
 function Heads({ gathering }: { gathering: Gathering }) {
   const t = useT()
   if (gathering.verdicts.length === 0) return null
@@ -225,7 +225,7 @@ function Roster({ gathering }: { gathering: Gathering }) {
   )
 }
 
-/** A name with what has to be said beside it: why on leave, or that the person is a guest. */
+/** Formats a name with the leave reason or guest role, if any. */
 function rosterName({ name, leaveReason, capacity }: Gathering['roster'][number], t: ReturnType<typeof useT>): string {
   if (leaveReason !== null) return `${name}（${t(leaveReasons.words[leaveReason])}）`
   return capacity === 'OBSERVER' || capacity === 'LEADER' ? `${name}（${t(capacities.words[capacity])}）` : name

@@ -1,4 +1,4 @@
-/** My own line of a gathering: what is on record about me, in words. */
+/** Shows the user's own attendance status at a gathering. */
 import { attendanceStates, leaveReasons } from '#contract/party-life/meetings'
 import { showTime } from '../../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'

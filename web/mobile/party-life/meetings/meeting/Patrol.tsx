@@ -1,4 +1,4 @@
-/** Patrol mode: the agenda is read aloud first, then what is to be read; then one says something, in words or by voice. */
+/** Patrol mode, for members who are on the move: reads the agenda and its notes aloud, and accepts a text or voice contribution. */
 import { useCallback, useMemo, useState } from 'react'
 import { useQueryClient } from '@tanstack/react-query'
 import { putContribution } from '#contract/party-life/attendance'

@@ -1,6 +1,6 @@
 /**
- * The record: when, who hosted, item by item what was said and decided. What was planned stands there already; what is written is kept
- * on this phone at every key, and on the platform when saving is answered.
+ * Form for the meeting record: times, host, and the discussion and decisions for each agenda item. It is prefilled from the plan. Every
+ * keystroke is saved on the device until the record is submitted.
  */
 import type { FormEvent } from 'react'
 import { useLocation } from 'wouter'
@@ -35,7 +35,7 @@ export function Record(path: GatheringPath) {
   )
 }
 
-/** When it was to end, once that is over. Another end is asked for. */
+/** Returns the planned end if it has passed. Otherwise returns null, and the user must enter the end. */
 const endOf = ({ plannedEnd }: Gathering, now: string) =>
   plannedEnd !== null && Date.parse(plannedEnd) <= Date.parse(now) ? plannedEnd : null
 
@@ -64,7 +64,7 @@ function RecordForm({ gathering }: { gathering: Gathering }) {
       draft.clear()
       navigate(back, { replace: true })
     }
-    // Papers are added at a desk: those that are there now stay.
+    // Attachments are added in the console. Keep the current ones.
     const body = { ...recording.body(), fileIds: gathering.files.map(({ fileId }) => fileId) }
     putting.run({ params: { organisationId, gatheringId }, body }).then(saved, () => {})
   }
@@ -155,7 +155,7 @@ function RecordForm({ gathering }: { gathering: Gathering }) {
   )
 }
 
-/** The record as it was sent and refused, to be put right. */
+/** Converts a rejected submission back to form values. */
 function recordAgain({ body, base }: Refused<typeof putRecord>, gathering: Gathering): Recorded {
   const { actualStart, actualEnd, agenda, speeches, resolutions, ...rest } = recordIn(body)
   return {

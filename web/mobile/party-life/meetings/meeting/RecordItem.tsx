@@ -1,4 +1,4 @@
-/** One item of the agenda in the record: what was said, by whom, what was proposed, and what was decided. */
+/** Fields for one agenda item in the record: discussion, speeches, proposals and votes. */
 import { cut } from '#contract/characters'
 import { useT } from '../../../../shared/i18n.ts'
 import { among } from '../../../../shared/questions.ts'
@@ -65,7 +65,7 @@ export function RecordItem({ item, n, recording }: { item: Item; n: number; reco
 }
 
 interface SpeechesProps {
-  /** The item they belong to; null for those that belong to none. */
+  /** The agenda item's ID, or null for speeches without an item. */
   of: string | null
   recording: Recording
   /** Puts a proposal to the vote. */

@@ -1,4 +1,7 @@
-/** Roll-call: one screen of names with big targets; a tap goes 到 → 线上 → 请假 → 缺席 → 未点. The heading carries the arithmetic, saving is continuous. */
+/**
+ * Roll-call page with a large button for each name. A tap cycles through 到 → 线上 → 请假 → 缺席 → 未点. The header shows the counts, and
+ * changes save automatically.
+ */
 import { type ReactNode, Suspense, useState } from 'react'
 import { Link } from 'wouter'
 import { putAttendance } from '#contract/party-life/attendance'
@@ -174,7 +177,7 @@ function Names({ gathering }: { gathering: Gathering }) {
   )
 }
 
-/** 应到 9 · 实到 8, and whether it is valid, by how many and by which article: the platform's own verdicts. */
+/** Shows the counts (应到 9 · 实到 8) and the server's quorum verdicts with their rules. */
 function Arithmetic({ gathering, present, children }: { gathering: Gathering; present: number; children: ReactNode }) {
   const t = useT()
   const localize = useLocalize()
@@ -199,7 +202,7 @@ function Arithmetic({ gathering, present, children }: { gathering: Gathering; pr
   )
 }
 
-/** Saved ✓ only after the platform's answer; otherwise how many still wait, and why. */
+/** Shows "Saved" only after the server confirms. Until then it shows the number of pending changes and whether the device is offline. */
 function Saved({ roll }: { roll: Roll }) {
   const t = useT()
   const language = useLanguage()

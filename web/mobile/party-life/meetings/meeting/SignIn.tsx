@@ -1,4 +1,4 @@
-/** Signing in: by the rotating code of the room (the phone's camera opened this page, or it is typed), or by one tap online. */
+/** Meeting sign-in page. On site, the member scans or types the rotating code. Online, they tap a button. */
 import { useEffect, useRef, useState, type FormEvent } from 'react'
 import { useSearch } from 'wouter'
 import { signInToGathering } from '#contract/party-life/attendance'
@@ -16,7 +16,7 @@ import { WithGathering } from './WithGathering.tsx'
 
 type SignedIn = ReturnsOf<typeof signInToGathering>
 
-/** Digits may be typed as they are shown, in two halves; a code may be pasted as the whole address it stands in. */
+/** Extracts the token from a pasted URL, or from digits typed with spaces. */
 const tokenIn = (text: string) => /[?&]token=([^&\s]+)/.exec(text)?.[1] ?? text.replaceAll(/\s/g, '')
 
 export function SignIn(path: GatheringPath) {
@@ -47,7 +47,7 @@ function SigningIn({ gathering }: { gathering: Gathering }) {
     run({ params: { organisationId, gatheringId, memberId }, body }).then(setDone, () => {})
   }
 
-  // The camera has brought the code: nothing is left to tap.
+  // Sign in automatically if the URL came from a scanned code.
   useEffect(() => {
     if (scanned === null || tried.current || !attends) return
     tried.current = true
@@ -121,7 +121,7 @@ function SigningIn({ gathering }: { gathering: Gathering }) {
   )
 }
 
-/** Signed in: when, how, and what has been kept — the name, the time and the way, never a place. */
+/** Confirms the sign-in and explains which data is stored: name, time and method, but never a location. */
 function Done({ back, title, state, at }: { back: string; title: string; state: SignedIn['state']; at: string | null }) {
   const t = useT()
   const language = useLanguage()

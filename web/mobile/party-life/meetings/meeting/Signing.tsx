@@ -1,4 +1,4 @@
-/** Who has signed the record, and the host's own act of signing. */
+/** The record's signatures and the host's sign button. */
 import { signRecord } from '#contract/party-life/record'
 import { showMoment } from '../../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
@@ -28,7 +28,7 @@ export function Signatures({ gathering }: { gathering: Gathering }) {
   )
 }
 
-/** For the host who acts as a member: reads the record above and signs it. */
+/** Lets a host who acts in a member post sign the record shown above. */
 export function Sign({ gathering }: { gathering: Gathering }) {
   const t = useT()
   const { run, busy, problem } = useAction(signRecord)

@@ -1,10 +1,10 @@
-/** The state of a gathering as a word with a shape; colour only repeats it. */
+/** Shows a gathering's state as text with an icon, so that it does not depend on colour. */
 import { gatheringStates, notifyGathering } from '#contract/party-life/meetings'
 import { useT } from '../../../../shared/i18n.ts'
 import { useSync } from '../../../../shared/offline/useSync.ts'
 import type { State } from './gathering.ts'
 
-/** A ring that fills as the gathering goes on; a tick when it is settled, a cross when it is called off. */
+/** SVG paths for a circle that fills as the gathering progresses. `marks` adds a tick when confirmed or a cross when cancelled. */
 const shapes: Record<State, string> = {
   PLANNED: '',
   NOTIFIED: 'M8 8V3.5A4.5 4.5 0 0 1 12.5 8z',
@@ -21,7 +21,7 @@ const marks: Partial<Record<State, string>> = {
   CANCELLED: 'm5.6 5.6 4.8 4.8m0-4.8-4.8 4.8',
 }
 
-/** @param id of the gathering, where its notice may still wait for a network */
+/** @param id the gathering's ID, used to check whether its notice is still in the outbox */
 export function StateWord({ state, id, late = false }: { state: State; id: string; late?: boolean }) {
   const t = useT()
   const { waiting, reached } = useSync()

@@ -1,4 +1,4 @@
-/** Steps that say their consequence before they are taken: confirm, call off, postpone, amend. */
+/** Bottom sheets to confirm, cancel, postpone or amend a gathering. Each explains the effect before the user commits. */
 import { useState } from 'react'
 import { segmentKinds } from '#contract/party-life/meetings'
 import { amendGathering, confirmGathering } from '#contract/party-life/record'
@@ -43,7 +43,7 @@ export function Confirm({ gathering, onClose }: StepProps) {
   )
 }
 
-/** With the reason that others are told. */
+/** Cancels or postpones a gathering, or returns its record to the recorder. The reason is sent to the people affected. */
 export function Calling({ what, gathering, onClose }: StepProps & { what: Call }) {
   const { consequence, isSame, send, asks, ...form } = useCalling(gathering, what)
   return (
@@ -53,7 +53,7 @@ export function Calling({ what, gathering, onClose }: StepProps & { what: Call }
   )
 }
 
-/** 更正: what, of whom, what it becomes, and why. */
+/** Amendment form (更正): the field, the member concerned, the new value and the reason. */
 export function Amend({ gathering, onClose }: StepProps) {
   const t = useT()
   const answers = useAnswers(() => noAmendment(gathering))

@@ -1,4 +1,4 @@
-/** One vote: how, how many, and what the rule says of it while the numbers are typed. */
+/** Fields for one vote: method and counts. The result is recalculated as the user types. */
 import type { Gathering } from '../../../../shared/party-life/meetings/gathering.ts'
 import { useT } from '../../../../shared/i18n.ts'
 import { useVote, type Vote } from '../../../../shared/party-life/meetings/votes.ts'

@@ -1,4 +1,4 @@
-/** A page about one gathering opens when that is known here, and what was being written about it. */
+/** Renders a gathering page once the gathering and the stored drafts have loaded. */
 import type { ReactNode } from 'react'
 import { roles } from '#contract/roles'
 import type { Problem } from '../../../../shared/client.ts'
@@ -12,10 +12,10 @@ import { type GatheringPath, pathOf } from './gathering.ts'
 import '../translations.ts'
 
 interface WithGatheringProps extends GatheringPath {
-  /** Of the page until it opens. */
+  /** The page title while loading. */
   title: string
   back?: string
-  /** Draws the whole page. */
+  /** Renders the whole page. */
   children: (gathering: Gathering) => ReactNode
 }
 
@@ -39,11 +39,11 @@ export function WithGathering({ organisationId, gatheringId, title, back, childr
 interface PostNeededProps {
   organisationId: string
   problem: Problem
-  /** Shown when no other post helps. */
+  /** Shown if the user has no other post at this organisation. */
   children: ReactNode
 }
 
-/** When the post one acts in may not open this, but another of one's posts may: change to that one, one tap. */
+/** Offers to switch posts if the active post has no access but the user holds another post at this organisation. */
 function PostNeeded({ organisationId, problem, children }: PostNeededProps) {
   const t = useT()
   const { me, post, choosePost } = useSession()

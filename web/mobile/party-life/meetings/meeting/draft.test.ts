@@ -5,7 +5,7 @@ import { closeDrafts, countDrafts, type DraftStore, openDrafts } from '../../../
 import { type Draft, useDraft } from './draft.ts'
 import { may } from './gathering.ts'
 
-/** What anybody who holds the phone can read. */
+/** The contents of localStorage, which any user of the device can read. */
 let inClear: Record<string, string>
 beforeEach(() => {
   inClear = { 'yigongli.draft.白云芬.record.0': '饮水管道' }
@@ -17,7 +17,7 @@ afterEach(() => {
   vi.unstubAllGlobals()
 })
 
-/** What one person keeps on the phone. */
+/** Creates an in-memory draft store for one user. */
 function newStore(): DraftStore {
   const kept = new Map<string, unknown>()
   return {
@@ -29,7 +29,7 @@ function newStore(): DraftStore {
   }
 }
 
-/** Opens the form as this person. */
+/** Renders the form as this user and returns its draft. */
 function openedBy(owner: string): Draft<{ text: string }> {
   const opened: Draft<{ text: string }>[] = []
   function Form() {
@@ -40,8 +40,8 @@ function openedBy(owner: string): Draft<{ text: string }> {
   return opened[0] as Draft<{ text: string }>
 }
 
-// Was: another person opened the same form on the same phone, and what the recorder had written was gone. Then: it stayed there for ever, in plain text.
-test('on a shared phone everybody finds their own draft, and nobody that of another', async () => {
+// A second user opening the form must not erase the first user's draft, and no draft may stay in plain text.
+test('on a shared device, each user sees only their own draft', async () => {
   const [own, other] = [newStore(), newStore()]
   await openDrafts('白云芬', own)
   openedBy('白云芬').change({ text: '讨论了饮水管道' })
@@ -58,8 +58,8 @@ test('on a shared phone everybody finds their own draft, and nobody that of anot
   expect([openedBy('白云芬').changed, countDrafts()]).toEqual([false, 0])
 })
 
-// Was: the phone refused a township's clerk the meetings of the committee, which the console let them plan.
-test('a committee is written for by its clerk as on the console, and its branches are not', () => {
+// The mobile app must apply the same permissions as the console.
+test("a committee administrator can write the committee's gatherings but not a branch's", () => {
   const names = {
     roleName: { zh: '党委管理员', en: '' },
     organisationName: '金水河镇党委',

@@ -1,23 +1,24 @@
 /**
- * What is being written on this phone is never lost: it stays here, also when the page or the app is closed, until the platform has said
- * that it is saved. It belongs to its writer: somebody else who signs in on this phone neither finds it nor takes it away. Forms open when what is
- * kept here has been read (`useSync().open`).
+ * Form drafts that stay on the device, even if the app is closed, until the form is saved. Each draft belongs to one account; other users
+ * of the device cannot read or delete it. Render forms only after the store has loaded (`useSync().open`).
  */
 import { useRef, useState } from 'react'
 import { draftOf, keepDraft } from '../../../../shared/offline/drafts.ts'
 
 export interface Draft<Value> {
   value: Value
-  /** Was something written that is not saved yet? */
+  /** True if there are unsaved changes. */
   changed: boolean
   change: (part: Partial<Value>) => void
-  /** Takes the draft away: it is saved, or given up. */
+  /** Deletes the draft, after saving or to discard it. */
   clear: () => void
 }
 
 /**
- * A draft over what is saved. @param name what it is about, with its id; null: it is forgotten when the page is closed. @param owner the person's account
- * @param refused what was sent and came back: the draft begins with it
+ * Keeps a draft on top of the saved value.
+ * @param name storage key, including the record's ID; null keeps the draft only while the page is open
+ * @param owner the user's account ID
+ * @param refused the values of a rejected submission, used if no draft is stored
  */
 export function useDraft<Value extends object>(name: string | null, owner: string, saved: Value, refused?: Value): Draft<Value> {
   const [draft, setDraft] = useState<Value | null>(() => {

@@ -1,4 +1,4 @@
-/** What a gathering means to the person looking at it: in which post they attend it, and what a post may do at all. */
+/** Gathering types, paths and permission checks for the mobile app. */
 import type { z } from 'zod'
 import type { GatheringRow as RowShape, MyGathering as MineShape } from '#contract/party-life/meetings'
 import { holds, type Permission } from '#contract/roles'
@@ -16,13 +16,16 @@ export interface GatheringPath {
   gatheringId: string
 }
 
-/** The post in which one attends what this organisation holds: one's own there, as a member or as a guest. */
+/**
+ * Returns the post in which the user attends this organisation's gatherings: their member or guest post there, or else their member post
+ * elsewhere.
+ */
 export const attendingPost = (posts: readonly Post[], organisationId: string): Post | undefined => {
   const attending = posts.filter((post) => may(post, 'attend:gathering'))
   return attending.find((post) => post.organisationId === organisationId) ?? attending.find(({ role }) => role === 'MEMBER')
 }
 
-/** May the post one acts in do this, there? A committee does some things for itself only. */
+/** Checks whether a post has a permission at an organisation. Some committee permissions apply only to the committee itself. */
 export const may = (post: Post | null, permission: Permission, organisationId?: string): boolean =>
   post !== null && holds(post.role, permission, organisationId === post.organisationId)
 

@@ -1,6 +1,6 @@
 /**
- * What somebody said on the way stays on this phone until the platform has it. Words are an act like any other done without a network;
- * a voice note waits here, since its sound has to arrive first. Sent again by itself; sending twice is one contribution.
+ * Keeps remote contributions on the device until the server has them. Text uses the normal outbox. Voice notes are queued here, because the
+ * audio must be uploaded first. Retries are automatic and idempotent.
  */
 import { type DBSchema, openDB } from 'idb'
 import { useCallback, useEffect, useState } from 'react'
@@ -33,14 +33,20 @@ const open = () =>
 
 const againMilliseconds = 15_000
 
-/** Sends one note, the voice first. @throws Problem */
+/**
+ * Uploads the audio, then submits the contribution.
+ * @throws Problem
+ */
 async function send({ id, organisationId, gatheringId, text, voice, deviceAt }: Note): Promise<void> {
   await call(putFile, { params: { fileId: voice.fileId }, query: { name: `${id}.webm` }, body: voice.blob })
   const params = { organisationId, gatheringId, contributionId: id }
   await call(putContribution, { params, body: { text, fileId: voice.fileId, deviceAt } })
 }
 
-/** Notes of this person to this gathering that the platform does not have yet. @param onSent tells that one has arrived */
+/**
+ * Tracks and sends the user's queued voice notes for a gathering.
+ * @param onSent called after each contribution is sent
+ */
 export function useNotes({ organisationId, gatheringId }: GatheringPath, owner: string, onSent: () => void) {
   const [waiting, setWaiting] = useState<Note[]>([])
   const [problem, setProblem] = useState<Problem | null>(null)
@@ -78,7 +84,11 @@ export function useNotes({ organisationId, gatheringId }: GatheringPath, owner: 
   return {
     waiting,
     problem,
-    /** Says it now, or as soon as that is possible. @param id of what was refused before @throws Problem when words are refused */
+    /**
+     * Sends a contribution now, or queues it.
+     * @param id the ID of a rejected contribution to retry
+     * @throws Problem if a text contribution is rejected
+     */
     async say(text: string, voice: Blob | null, id = newId()): Promise<void> {
       const deviceAt = new Date().toISOString()
       if (voice === null) {
@@ -99,7 +109,7 @@ export function useNotes({ organisationId, gatheringId }: GatheringPath, owner: 
       database.close()
       await flush()
     },
-    /** Takes a note back that the platform refused. */
+    /** Deletes a note that the server rejected. */
     async drop(id: string): Promise<void> {
       const database = await open()
       await database.delete('note', id)

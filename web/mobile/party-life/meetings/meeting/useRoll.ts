@@ -1,6 +1,6 @@
 /**
- * The roll-call's queue: what is tapped shows at once and is written down on this phone a moment later; from then on it is safe and
- * sent by itself. “Saved” is said only when the platform has it.
+ * Queue for roll-call changes. A tap shows at once, goes to the outbox after a short delay, and is then sent automatically. The page shows
+ * "Saved" only when the server has it.
  */
 import { type QueryClient, useQueryClient } from '@tanstack/react-query'
 import { useEffect, useMemo, useRef, useState } from 'react'
@@ -12,14 +12,14 @@ import type { Attendance, Gathering, GatheringPath } from './gathering.ts'
 
 export type Mark = Pick<Attendance, 'memberId' | 'state' | 'leaveReason'> & { deviceAt: string }
 
-/** Taps within this time travel together. */
+/** Taps within this interval are sent as one batch. */
 const gatherMilliseconds = 250
 
 export interface Roll {
-  /** What is tapped and not yet kept by the platform, by member. */
+  /** Changes that the server has not confirmed, by member ID. */
   waiting: ReadonlyMap<string, Mark>
   mark: (marks: readonly Omit<Mark, 'deviceAt'>[]) => void
-  /** When the platform last kept something, ISO 8601. */
+  /** Time of the last successful save, ISO 8601. */
   savedAt: string | undefined
   problem: Problem | null
 }
@@ -32,10 +32,10 @@ export function useRoll({ organisationId, id: gatheringId }: Gathering): Roll {
   const [savedAt, setSavedAt] = useState<string>()
   const [problem, setProblem] = useState<Problem | null>(null)
   const latest = useRef({ tapped, params })
-  /** Marks on their way into the phone's store; each goes there once. */
+  /** Changes that are being written to the outbox, tracked so that none is written twice. */
   const writing = useRef(new Set<Mark>())
 
-  // Written down, but not known to have arrived.
+  // In the outbox, but not yet confirmed by the server.
   const written = useMemo(() => {
     const acts = sync.waiting.filter((act) => act.operation === putAttendance.id && act.params['gatheringId'] === gatheringId)
     return new Map(acts.flatMap(({ body }) => (body as { rows: Mark[] }).rows.map((mark): [string, Mark] => [mark.memberId, mark])))
@@ -64,7 +64,7 @@ export function useRoll({ organisationId, id: gatheringId }: Gathering): Roll {
     return () => clearTimeout(timer)
   }, [tapped, problem, params, queries])
 
-  // Leaving the page or the app writes down at once what was tapped last.
+  // Save the last taps immediately when the user leaves the page or the app.
   useEffect(() => {
     const onTheWay = writing.current
     const write = () => {
@@ -96,11 +96,11 @@ export function useRoll({ organisationId, id: gatheringId }: Gathering): Roll {
 const unwritten = (tapped: ReadonlyMap<string, Mark>, writing: ReadonlySet<Mark>): ReadonlyMap<string, Mark> =>
   new Map([...tapped].filter(([, mark]) => !writing.has(mark)))
 
-/** Writes marks down; the answer becomes what every page shows of the gathering. */
+/** Saves attendance changes and updates the cached gathering with the response. */
 async function put(queries: QueryClient, params: GatheringPath, marks: ReadonlyMap<string, Mark>): Promise<void> {
   const gathering = await call(putAttendance, { params, body: { rows: [...marks.values()] } })
   await queries.cancelQueries({ queryKey: [getGathering.id] })
-  // A gathering that is not in this phone's store yet has no whole answer there, so the platform is asked.
+  // The offline response is incomplete if the gathering is not cached on the device, so refetch it.
   if ('roster' in gathering) queries.setQueryData([getGathering.id, { params }], gathering)
   else await queries.invalidateQueries({ queryKey: [getGathering.id] })
 }

@@ -1,12 +1,12 @@
-/** Recording a voice note with the phone's microphone, where there is one. */
+/** Records a voice note, if the device has a microphone. */
 import { useEffect, useRef, useState } from 'react'
 
-/** A minute or two say enough; a longer note is cut there. */
+/** Recording stops automatically after this time. */
 const longestMilliseconds = 180_000
 
 interface Voice {
   blob: Blob
-  /** To listen to it on this page. */
+  /** Object URL for playback. */
   address: string
 }
 
@@ -19,7 +19,7 @@ export function useVoice() {
   useEffect(() => () => stop(recorder.current), [])
 
   return {
-    /** Is there anything to record with? */
+    /** True if the browser supports audio recording. */
     possible: typeof MediaRecorder !== 'undefined' && 'mediaDevices' in navigator,
     state,
     voice,

@@ -10,7 +10,7 @@ interface GuestsProps {
   onGuests: (guests: Planned['guests']) => void
 }
 
-/** Whom else to invite. */
+/** Fields for inviting guests to a gathering. */
 export function GuestFields({ organisationId, guests, onGuests }: GuestsProps) {
   const t = useT()
   const { remove, addObserver, ...fields } = useGuests(organisationId, guests, onGuests)

@@ -1,4 +1,4 @@
-/** Planning a gathering: what kinds, when, where, what about. What the branch did last time is already filled in. */
+/** Form to plan a gathering: kinds, time, place and agenda. Defaults come from the branch's previous gathering. */
 import { type FormEvent, useEffect, useState } from 'react'
 import { Link, useLocation, useSearch } from 'wouter'
 import { listGatherings, notifyGathering, putGathering, segmentKinds, startGathering } from '#contract/party-life/meetings'
@@ -30,12 +30,12 @@ import { ErrorMessage } from '../../../ui/Wrong.tsx'
 import { type Refused, useRefused } from '../../../portal/sync/useRefused.ts'
 import { GuestFields } from './Guests.tsx'
 
-/** How far back the last gathering of the branch is looked for. */
+/** The search range for the branch's previous gathering. */
 const backDays = 120
 
 const kindsIn = (texts: readonly string[]): Kind[] => segmentKinds.filter((kind) => texts.includes(kind))
 
-/** A new gathering of the branch one acts for; `?again=` names one that was refused, to be put right. */
+/** Page to plan a gathering for the active post's organisation. `?again=` gives the ID of a rejected plan to correct. */
 export function Plan() {
   const t = useT()
   const { post } = useSession()
@@ -60,7 +60,7 @@ export function Plan() {
   return (
     <PlanForm
       organisationId={organisationId}
-      // One for each way into this form.
+      // Each entry point to this form has its own draft.
       draft={`plan.${refused?.id ?? kinds.join('.')}`}
       given={refused === undefined ? newPlan(day, kinds, like) : planOf({ ...planIn(refused.body), id: refused.params.gatheringId })}
       placeBefore={like?.place}
@@ -69,7 +69,7 @@ export function Plan() {
   )
 }
 
-/** The plan of a gathering that is not yet held; each `?kind=` adds a kind to it. */
+/** Page to edit the plan of an upcoming gathering. Each `?kind=` parameter adds a segment. */
 export function EditPlan(path: GatheringPath) {
   const t = useT()
   const more = kindsIn(new URLSearchParams(useSearch()).getAll('kind'))
@@ -93,21 +93,21 @@ export function EditPlan(path: GatheringPath) {
   )
 }
 
-/** What somebody changed themselves in a plan that came back. The rest stands as others have left it since. */
+/** Returns only the fields that the user changed in a rejected plan, so that other users' later changes are preserved. */
 const changedIn = ({ body, base }: Refused<typeof putGathering>): Partial<ReturnType<typeof planIn>> =>
   Object.fromEntries(Object.entries(planIn(body)).filter(([field, value]) => !same(value, (base as Seen | undefined)?.[field])))
 
 interface FormProps {
   organisationId: string
-  /** The name under which what is typed is kept; null: it is not. */
+  /** The draft's storage key, or null to store no draft. */
   draft: string | null
-  /** The gathering whose plan is changed; undefined when it is new. */
+  /** The gathering to edit; undefined for a new one. */
   before?: Gathering
-  /** What stands in the form when it opens. */
+  /** Initial form values. */
   given: Planned
-  /** Where the branch met last. */
+  /** The place of the previous gathering. */
   placeBefore?: string | undefined
-  /** Why it came back. */
+  /** The error of a rejected submission. */
   refused: Problem | undefined
 }
 
@@ -116,10 +116,10 @@ function PlanForm({ organisationId, draft: name, before, given, placeBefore, ref
   const { post, me } = useSession()
   const [, navigate] = useLocation()
   const [first] = useState(given)
-  // What others change while it is open is merged with it, not overwritten.
+  // Keep the version from when the form opened, so that concurrent changes are merged instead of overwritten.
   const [version] = useState(before?.version)
   const draft = useDraft(name, me.accountId, first)
-  // What was planned for a day that has passed is let go.
+  // Discard a draft whose date has passed.
   useEffect(() => {
     if (draft.changed && draft.value.day < today()) draft.clear()
     // oxlint-disable-next-line react/exhaustive-deps -- once, when it opens
@@ -134,7 +134,7 @@ function PlanForm({ organisationId, draft: name, before, given, placeBefore, ref
   const people = useOperation(listMembers, { params: { organisationId }, query: { limit: 200 } }, { enabled: !isGroup && !aboveBranches })
   const committee = useOperation(getOrganisation, { params: { organisationId }, query: {} }, { enabled: aboveBranches })
   const hosts = people.data?.items ?? committee.data?.term?.seats.map(({ memberId, name: host }) => ({ id: memberId, name: host })) ?? []
-  // Held already, on paper: nobody is invited, and what is left is the roll and the record.
+  // A past date means the meeting was already held. Send no invitations and go straight to the roll-call.
   const held = before === undefined && plan.day !== '' && plan.day < today()
 
   async function save(next: 'tell' | 'begin' | undefined): Promise<void> {

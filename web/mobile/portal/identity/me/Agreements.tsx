@@ -1,4 +1,4 @@
-/** 双人办理 on the phone: what waits for my word, and what became of what I asked for, which I may take back while it waits. */
+/** Two-person approvals (双人办理): requests for the user to decide, and the user's own requests, which can be withdrawn while pending. */
 import { type FormEvent, useState } from 'react'
 import type { z } from 'zod'
 import {

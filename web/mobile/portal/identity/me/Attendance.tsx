@@ -1,4 +1,4 @@
-/** 我的到会: year by year, what was held, and what is on record about me. Numbers, no ranking. */
+/** The user's attendance by year (我的到会). By design it shows counts but no ranking. */
 import { useState } from 'react'
 import { Link } from 'wouter'
 import { listMyGatherings, segmentKinds } from '#contract/party-life/meetings'

@@ -1,4 +1,4 @@
-/** Devices I am signed in on; one that is not mine is signed out with one tap. */
+/** Lists the user's signed-in devices and lets them sign out the others. */
 import { listSessions, revokeSession } from '#contract/portal/identity'
 import { call } from '../../../../shared/client.ts'
 import { showDay, showMoment } from '../../../../shared/dates.ts'

@@ -1,4 +1,4 @@
-/** Who looked at my data, when, in which post and for what. */
+/** Access log of the user's personal data: reader, time, post and purpose. */
 import { listWhoLooked } from '#contract/portal/identity'
 import { showMoment } from '../../../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'

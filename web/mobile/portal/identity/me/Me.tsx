@@ -1,4 +1,4 @@
-/** 我: three groups of pages, the one switch that must be found at once, and the way out. */
+/** Profile tab (我): three groups of links, the large-text switch (placed first so that it is easy to find), and sign-out. */
 import { Redirect, useLocation } from 'wouter'
 import { roles } from '#contract/roles'
 import { setLanguage, useLanguage, useT } from '../../../../shared/i18n.ts'
@@ -40,7 +40,7 @@ export function Me() {
         type="button"
         className="button outline wide"
         onClick={() => {
-          // Whoever signs in next begins with what is urgent.
+          // The next user to sign in should start on the home page.
           navigate('/')
           signOut()
         }}
@@ -51,7 +51,7 @@ export function Me() {
   )
 }
 
-/** One group of 我. */
+/** Lists the pages in one group of the profile tab (我). */
 export function MyGroup({ name }: { name: string }) {
   const t = useT()
   const session = useSession()

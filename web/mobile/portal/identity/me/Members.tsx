@@ -1,4 +1,4 @@
-/** 本支部党员: who belongs to the branch, and their number for whoever looks after it. */
+/** Lists the branch's members (本支部党员). Users with `reveal:member` can see phone numbers. */
 import { useState } from 'react'
 import { listMembers, stages } from '#contract/directory/members'
 import { useT } from '../../../../shared/i18n.ts'

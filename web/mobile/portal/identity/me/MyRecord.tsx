@@ -1,4 +1,4 @@
-/** My own member record as the branch holds it; identity number and phone masked here too. */
+/** The user's own member record. The identity number and phone number are masked even here. */
 import { getMyMember, mobilities, stages } from '#contract/directory/members'
 import { showDay, showMonthOnly } from '../../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'

@@ -1,4 +1,4 @@
-/** Another number to sign in with: proved by a code sent to it. */
+/** Changes the sign-in phone number, after verifying the new number with a code. */
 import { type FormEvent, useState } from 'react'
 import { changePhone, requestNewPhone } from '#contract/portal/identity'
 import { phoneIn } from '../../../../shared/digits.ts'

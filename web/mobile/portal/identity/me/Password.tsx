@@ -1,4 +1,4 @@
-/** My password: set, changed or removed, with the same proof as on the console. Nobody needs one. */
+/** Sets, changes or removes the user's optional password. Requires the same re-authentication as in the console. */
 import { type FormEvent, useState } from 'react'
 import { removePassword, setPassword } from '#contract/portal/identity'
 import { useT } from '../../../../shared/i18n.ts'

@@ -1,4 +1,4 @@
-/** What I want to be told, and where the daily digest reaches me. */
+/** Notification settings: muted topics and the channels of the daily digest. */
 import { useState } from 'react'
 import type { z } from 'zod'
 import {
@@ -22,7 +22,7 @@ import { Switch } from '../../../ui/Switch.tsx'
 import { ErrorMessage } from '../../../ui/Wrong.tsx'
 import { canPush, subscribeHere, unsubscribeHere } from './push.ts'
 
-/** What can be silenced, with the kinds of notices by their names in the platform. */
+/** Topics that can be muted, with their notification kinds. `office` topics are shown only to officers. */
 const groups = [
   { name: 'notice', kinds: ['meetings.notice', 'reviews.notice'], office: false },
   { name: 'duty', kinds: ['duties.reminder', 'cases.due'], office: false },

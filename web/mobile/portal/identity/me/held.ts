@@ -1,4 +1,4 @@
-/** What I was to come to and what is on record of it, at home and at a host alike. */
+/** Merges the user's attendance at the home branch and at hosts into one list. */
 import { isAsked, type listMyGatherings } from '#contract/party-life/meetings'
 import type { ReturnsOf } from '#contract/operation'
 import { isSettled } from '#rules'
@@ -9,18 +9,18 @@ export interface Held {
   title: string
   heldOn: string
   kinds: MyGathering['segments'][number]['kind'][]
-  /** Whose it was; of one's own branch it is not said. */
+  /** The host organisation; empty for the user's own branch. */
   hostName: string
   my: Pick<NonNullable<MyGathering['my']>, 'state' | 'leaveReason' | 'coming' | 'confirmedAt' | 'confirmedBy'>
-  /** Exempted for long, or taking part elsewhere: it stands in the list and counts for nothing. */
+  /** True if it counts in the totals. False if the member was exempt or was taking part elsewhere. */
   asked: boolean
-  /** The record; null when only the host has it. */
+  /** Path of the gathering's page; null if only the host can open the record. */
   place: string | null
 }
 
 const states = { PRESENT: 'PRESENT_ONSITE', LEAVE: 'LEAVE', ABSENT: 'ABSENT' } as const
 
-/** Newest first. */
+/** Returns the user's attendance records, newest first. */
 export function heldOf({ items, elsewhere }: Pick<ReturnsOf<typeof listMyGatherings>, 'items' | 'elsewhere'>): Held[] {
   const known = items.flatMap((row): Held[] => {
     const { id, title, heldOn, segments, my } = row

@@ -1,10 +1,13 @@
-/** Web Push on this device: what the browser can do and what it gives. The platform hears only the address and its keys. */
+/** Web Push subscription for this device. The server receives only the endpoint and its keys. */
 import type { z } from 'zod'
 import type { PushSubscription as Shape } from '#contract/portal/notifications'
 
 export const canPush = (): boolean => 'serviceWorker' in navigator && 'PushManager' in window && 'Notification' in window
 
-/** Asks the person and the browser. `refused`: the person or the system said no; `failed`: the browser reaches no push service. */
+/**
+ * Requests permission and subscribes. Returns 'refused' if the user or system denies it, and 'failed' if there is no service worker or push
+ * service.
+ */
 export async function subscribeHere(pushKey: string): Promise<z.input<typeof Shape> | 'refused' | 'failed'> {
   if ((await Notification.requestPermission()) !== 'granted') return 'refused'
   const worker = await navigator.serviceWorker.getRegistration()

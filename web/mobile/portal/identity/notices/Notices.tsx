@@ -1,4 +1,4 @@
-/** Notices: what I was told and why I was told; opening one marks it as read. */
+/** Lists the user's notifications, each with the reason it was sent. Opening one marks it as read. */
 import { useState } from 'react'
 import { listNotifications, readNotification } from '#contract/portal/notifications'
 import { call } from '../../../../shared/client.ts'
@@ -11,7 +11,7 @@ import { Page } from '../../../ui/Page.tsx'
 import { PlaceLink } from '../../../ui/PlaceLink.tsx'
 import { ReadAloud } from '../../../ui/ReadAloud.tsx'
 
-/** In elder mode so many at first. */
+/** The number of notifications shown at first in large-text mode. */
 const fewNotices = 3
 
 export function Notices() {

@@ -1,4 +1,4 @@
-/** Whom to ring: those expected soon whom neither the app nor a text message reaches. A list; there is nothing to tick. */
+/** Read-only call list: members who are expected soon but cannot be reached by the app or SMS. */
 import { listToRing } from '#contract/party-life/duties'
 import { showMoment } from '../../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
@@ -55,6 +55,7 @@ export function Ring() {
   )
 }
 
+/** Reveals a member's phone number on request. `title` becomes part of the purpose in the access log. */
 export function PhoneNumber({ organisationId, memberId, title }: { organisationId: string; memberId: string; title: string }) {
   const t = useT()
   const { phone, look, busy, problem } = usePhoneOf(organisationId, memberId, t('mobile.ring.purpose', { title }))

@@ -1,4 +1,7 @@
-/** 替人带: takes packages from other phones, delivers them where there is a network, and shows their receipts back. */
+/**
+ * Carrier page (替人带): receives offline packages from other phones, uploads them when online, and displays the receipts for their owners
+ * to scan.
+ */
 import { type ChangeEvent, useState } from 'react'
 import { Link } from 'wouter'
 import { Problem } from '../../../../shared/client.ts'

@@ -1,4 +1,7 @@
-/** 带出去: what waits on this phone is made into a package, shown as codes or saved as a file, and its receipt is read when it comes back. */
+/**
+ * Offline export page (带出去): packs the outbox as QR codes or a file for another person to deliver, and scans the receipt that they bring
+ * back.
+ */
 import { useState } from 'react'
 import { Link } from 'wouter'
 import { mostActs } from '#contract/portal/packages'
@@ -19,7 +22,7 @@ import { keepMade, type Made, type OwnKey } from '../../../../shared/package/sto
 import { useMade, useOwnKey, useReread } from './useStore.ts'
 import './carry.css'
 
-/** What waits and has no receipt yet, in order, in one package. */
+/** Creates a package from the queued commands that have no receipt yet, in order. */
 async function pack(key: OwnKey, accountId: string, arrived: ReadonlySet<string>): Promise<Made> {
   const { waiting, offsetMs } = syncNow()
   const open = waiting.filter(({ id }) => !arrived.has(id))
@@ -157,7 +160,7 @@ interface ShownProps {
   onDone: () => void
 }
 
-/** A package on the screen, for another phone to read, and as a file. */
+/** Displays a package as QR codes and offers it as a file. */
 function Shown({ packageId, sealed, acts, onDone }: ShownProps) {
   const t = useT()
   const [frames] = useState(() => cut('PACKAGE', packageId, sealed))

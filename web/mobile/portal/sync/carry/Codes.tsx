@@ -1,9 +1,9 @@
-/** A series of codes on this screen, for the camera of another phone: one after the other, round and round, or step by step. */
+/** Displays a series of QR codes for another phone to scan, in a loop or step by step. */
 import { useEffect, useState } from 'react'
 import { CodePicture } from '../../../../shared/CodePicture.tsx'
 import { useT } from '../../../../shared/i18n.ts'
 
-/** Long enough for a slow camera to read one, short enough for an arm to hold still. */
+/** Long enough for a slow camera, and short enough that users can hold the phones still for the whole series. */
 const showMilliseconds = 700
 
 const prefersStill = () => window.matchMedia('(prefers-reduced-motion: reduce)').matches

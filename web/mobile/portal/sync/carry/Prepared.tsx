@@ -1,4 +1,4 @@
-/** Draws nothing: gets this phone ready for the day without a network, and delivers what it carries when the network is back. */
+/** While online, registers this device's package key for later offline use and delivers the packages that it carries. Renders nothing. */
 import { useQueryClient } from '@tanstack/react-query'
 import { useEffect, useRef } from 'react'
 import { useSync } from '../../../../shared/offline/useSync.ts'
@@ -9,7 +9,7 @@ import { carriedKey } from './useStore.ts'
 export function Prepared() {
   const { sessionId } = useSession().me
   const queries = useQueryClient()
-  // The browser may say nothing when a signal is back: the platform answered again.
+  // Browsers do not always fire `online`, so also react when the server responds again.
   const { reached } = useSync()
   const running = useRef(false)
   useEffect(() => {
@@ -21,7 +21,7 @@ export function Prepared() {
         await deliverAll()
         await queries.invalidateQueries({ queryKey: carriedKey })
       } catch {
-        // Without a network now; it is tried again when there is one.
+        // Probably offline. This runs again when the connection returns.
       }
       running.current = false
     }

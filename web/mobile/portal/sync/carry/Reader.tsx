@@ -1,11 +1,11 @@
-/** Reads a series of codes from another phone's screen: how far it is, what is still missing, and in words what was wrong with a code. */
+/** Scans a series of QR codes from another phone. Shows progress, missing frames and errors. */
 import { useRef, useState } from 'react'
 import { useT } from '../../../../shared/i18n.ts'
 import { type Kind, Series, shortName, type Taken } from '../../../../shared/package/frames.ts'
 import { Camera } from '../../../../shared/code/Camera.tsx'
 import { useCameraWords } from './useCameraWords.ts'
 
-/** So many missing ones are named; more would only be a wall of numbers. */
+/** List the missing frame numbers only if there are at most this many. */
 const mostNamed = 6
 
 type Trouble = Exclude<Taken, 'NEW' | 'AGAIN'> | 'OTHER_KIND' | 'NOT_WHOLE'

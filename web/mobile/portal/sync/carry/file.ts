@@ -1,16 +1,16 @@
-/** A package as a file: one line of text, so that every way of handing a file over takes it (Bluetooth, cable, chat, card). */
+/** Exports a package as a one-line text file, which every transfer method accepts (Bluetooth, cable, chat, memory card). */
 import { shortName } from '../../../../shared/package/frames.ts'
 
 function fileOf(packageId: string, sealed: string): File {
   return new File([`${sealed}\n`], `yigongli-${shortName(packageId)}.txt`, { type: 'text/plain' })
 }
 
-/** Can this phone hand a file to another app or device? */
+/** Returns true if the browser can share the file with another app or device. */
 export function canShare(packageId: string, sealed: string): boolean {
   return 'canShare' in navigator && navigator.canShare({ files: [fileOf(packageId, sealed)] })
 }
 
-/** Lets the person choose where to: a closed sheet is no mistake. */
+/** Opens the share dialog. Falls back to a download on failure, but not if the user cancels. */
 export async function share(packageId: string, sealed: string): Promise<void> {
   try {
     await navigator.share({ files: [fileOf(packageId, sealed)] })

@@ -1,7 +1,7 @@
 import type { CameraWords } from '../../../../shared/code/Camera.tsx'
 import { useT } from '../../../../shared/i18n.ts'
 
-/** What the phone says about its camera, wherever it reads codes. */
+/** Returns the camera labels and status messages for QR scanners. */
 export function useCameraWords(): CameraWords {
   const t = useT()
   return {

@@ -1,6 +1,6 @@
 /**
- * 自助终端: the phone's pages on a terminal for everybody, at `/kiosk/<station>`. One visit is one life of the page: nothing is written to the device (device.ts),
- * and the session holds only with a device id that dies with the page, so even a power cut leaves nothing that opens an account.
+ * Kiosk mode (自助终端): the mobile pages on a public terminal, at `/kiosk/<station>`. Each visit is one page load. Nothing is stored on
+ * the device (device.ts), and the session is bound to an in-memory device ID, so even a power cut leaves no usable credentials.
  */
 import { type ReactNode, useEffect, useState } from 'react'
 import { Router } from 'wouter'
@@ -14,7 +14,7 @@ import { BottomSheet } from '../../../ui/Sheet.tsx'
 import { wayFrom } from './way.ts'
 import './kiosk.css'
 
-/** Without a touch it warns after so long, and ends so much later. WCAG 2.2.1 asks for 20 seconds to answer. */
+/** Warn after this idle time, and end the visit `warningSeconds` later. WCAG 2.2.1 requires at least 20 seconds to respond. */
 const idleSeconds = 120
 const warningSeconds = 30
 const patienceMilliseconds = 3000
@@ -22,7 +22,7 @@ const patienceMilliseconds = 3000
 const refuse = () => void window.dispatchEvent(new Event('refused'))
 const way = wayFrom(`/stations/${window.location.pathname.split('/')[2] ?? ''}`, refuse)
 
-/** Keeps people on these pages: no files in or out, no other window or site, and nothing for the browser to fill in for the next. */
+/** Blocks uploads, downloads, printing, other windows and sites, and autofill that could show data to the next user. */
 function lock(signal: AbortSignal): void {
   window.history.back = way.back
   window.print = refuse
@@ -37,11 +37,11 @@ function lock(signal: AbortSignal): void {
   for (const type of ['auxclick', 'contextmenu', 'dragstart', 'drop', 'copy', 'cut'])
     window.addEventListener(type, (event) => event.preventDefault(), { signal })
   window.addEventListener('focusin', ({ target }) => target instanceof HTMLInputElement && (target.autocomplete = 'off'), { signal })
-  // A page that the browser brings back from its memory is the last person's.
+  // A page restored from the back/forward cache belongs to the previous user.
   window.addEventListener('pageshow', ({ persisted }) => persisted && void end(), { signal })
 }
 
-/** Without a network the session cannot be ended there, but nobody can use it any more. */
+/** Signs out and reloads. When offline, the server session stays open but is unusable without the device ID. */
 async function end(): Promise<void> {
   if (document.body.hidden === true) return
   document.body.hidden = true
@@ -51,7 +51,7 @@ async function end(): Promise<void> {
   window.location.replace(window.location.pathname)
 }
 
-/** Seconds until it ends, once it warns; and how to go on. Until somebody has touched it there is nothing to end. */
+/** Returns the seconds left (once the warning starts) and a function that extends the visit. The timer starts at the first interaction. */
 function useIdle(): [left: number | undefined, goOn: () => void] {
   const [touched, setTouched] = useState<number>()
   const [left, setLeft] = useState<number>()
@@ -65,7 +65,7 @@ function useIdle(): [left: number | undefined, goOn: () => void] {
   }, [warns])
   useEffect(() => {
     if (touched === undefined) return
-    // By the clock and not by counting: a terminal may have slept.
+    // Compare timestamps instead of counting ticks, because the terminal may have slept.
     const timer = setInterval(() => {
       const seconds = idleSeconds + warningSeconds - Math.floor((Date.now() - touched) / 1000)
       if (seconds <= 0) void end()
@@ -92,7 +92,7 @@ export function Kiosk({ children }: { children: ReactNode }) {
     window.addEventListener('refused', () => setRefused(true), { signal: over.signal })
     return () => over.abort()
   }, [])
-  // What is typed lasts from one page to the next, and no longer.
+  // Keep drafts in memory only, so that they last until the end of the visit.
   useEffect(() => {
     if (accountId !== undefined)
       void openDrafts(accountId, { drafts: () => Promise.resolve(new Map()), keepDraft: () => Promise.resolve() })

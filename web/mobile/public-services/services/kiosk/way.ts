@@ -1,13 +1,13 @@
 /**
- * Where somebody is on a kiosk, and how they came there: in memory, so that the browser's address and history never change. It stands in for the browser's own
- * back, which is all that pages use of it.
+ * In-memory router for the kiosk, so that the browser's URL and history never change. It also replaces `history.back`, the only history
+ * function that the pages use.
  */
 import { memoryLocation } from 'wouter/memory-location'
 
-/** What is done at a station. Everything else of the phone is about somebody's own device, or keeps something on it. */
+/** Paths available on a kiosk. Other mobile pages need a personal device or store data on it. */
 const open = /^\/(stations|agencies|follow|news|items|services|cases|halls|exhibits)(\/|\?|$)/
 
-/** @param refused called instead of going to a page that a kiosk does not have */
+/** @param refused called instead of navigating if the path is not allowed on a kiosk */
 export function wayFrom(home: string, refused: () => void) {
   const memory = memoryLocation({ path: home })
   const before: string[] = []

@@ -1,4 +1,4 @@
-/** What phone and console both show of a secretary's report; its words and styles come with it. */
+/** Parts of a secretary's report shared by the phone app and the console. Importing this file also loads their translations and styles. */
 import type { z } from 'zod'
 import type { SecretaryReport } from '#contract/appraisal/appraisals'
 import { bands } from '#contract/appraisal/assessments'

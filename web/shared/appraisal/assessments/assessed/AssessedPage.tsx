@@ -1,4 +1,4 @@
-/** The page of a unit that is assessed, open all year, on the phone and on the console alike: what waits for it first, then how it stands. */
+/** An assessed unit's page in the phone app and the console, available all year. Shows pending tasks first, then the current score. */
 import { assessmentStates, bands, listAssessed } from '#contract/appraisal/assessments'
 import type { ReturnsOf } from '#contract/operation'
 import { getUnitStanding, listUnitRows } from '#contract/appraisal/schemes'
@@ -14,7 +14,7 @@ import { Meter } from './Meter.tsx'
 import { OwnResult } from './OwnResult.tsx'
 import './translations.ts'
 
-/** What each section of the page is given. */
+/** Props shared by the page's sections. */
 export interface Assessed {
   assessment: ReturnsOf<typeof listAssessed>['items'][number]
   params: { organisationId: string; sessionId: string }
@@ -52,7 +52,7 @@ function Standing({ assessment: { scheme, year }, params }: Assessed) {
 
 interface Props {
   organisationId: string
-  /** The newest unless told. */
+  /** Defaults to the newest session. */
   sessionId: string | undefined
   onChoose: (sessionId: string) => void
   renderCase: RenderCase

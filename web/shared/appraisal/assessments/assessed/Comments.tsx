@@ -1,4 +1,4 @@
-/** What units said of a scheme, with the answers; and where a unit says it. */
+/** Units' comments on a scheme with the replies, and the form to add a comment. */
 import { type ReactNode, useState } from 'react'
 import type { z } from 'zod'
 import { commentOnScheme, listOwnSchemeComments, type SchemeComment } from '#contract/appraisal/schemes'

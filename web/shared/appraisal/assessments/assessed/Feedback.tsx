@@ -1,4 +1,4 @@
-/** A result as it is told: band and sum first, then the words, then each line. The same for the unit and for the office. */
+/** Displays an assessment result to the unit or the office: band and total, written feedback, and the score per indicator. */
 import type { ReactNode } from 'react'
 import type { z } from 'zod'
 import { bands, type Scheme } from '#contract/appraisal/assessments'
@@ -13,10 +13,13 @@ export type Told = z.output<typeof Feedback>
 export type Whole = z.output<typeof Result>
 type Scale = z.output<typeof Scheme>
 
-/** A link to a case, on the face one holds. */
+/** Renders a link to a case in the current app. */
 export type RenderCase = (caseId: string, words: string, step?: string) => ReactNode
 
-/** @param children beside the band */
+/**
+ * Shows the band, the total and any corrections.
+ * @param children rendered beside the band
+ */
 export function Outcome({ feedback, scheme, children }: { feedback: Told; scheme: Scale; children?: ReactNode }) {
   const t = useT()
   const { band, total, sentence, number, causes, changes } = feedback
@@ -68,7 +71,7 @@ interface LinesProps {
   scheme: Scale
   measured: Whole['measured']
   rows: RowsAt
-  /** What can be done about a line. */
+  /** Renders the actions for one indicator. */
   renderAct?: (line: Told['lines'][number]) => ReactNode
 }
 
@@ -131,7 +134,7 @@ export function Appeals({ result: { appeals, versions }, renderCase }: { result:
 interface MendingProps {
   items: readonly z.output<typeof Mending>[]
   ofLastYear?: boolean
-  /** Where the reader is the one who reports. */
+  /** Set when the user is responsible for reporting the rectification. */
   renderCase?: RenderCase
 }
 

@@ -1,4 +1,7 @@
-/** An indicator with what was found of a unit: it opens into its formula, its figures and their rows. The same for the unit, the expert and the office. */
+/**
+ * An indicator with a unit's score. It expands to show the formula, its figures and their source rows. Used by units, experts and the
+ * office.
+ */
 import { type ReactNode, useState } from 'react'
 import type { z } from 'zod'
 import { bands, type Indicator as Declared, indicatorKinds, type Reckoning } from '#contract/appraisal/assessments'
@@ -15,28 +18,28 @@ type Line = z.output<typeof Reckoning>['lines'][number]
 type Params = Record<string, string>
 type OfRows = Operation<z.ZodType<Params>, typeof FactQuery, z.ZodType, typeof FactRows>
 
-/** Where rows are fetched: an operation that takes `FactQuery` and gives `FactRows`. */
+/** The source of the rows: an operation that takes `FactQuery` and returns `FactRows`. */
 export interface RowsAt {
   operation: OfRows
   params: Params
-  /** Below a row that has records behind it. */
+  /** Renders content below a row that has meeting records. */
   renderRecords?: (gatheringIds: readonly string[], fact: Fact) => ReactNode
 }
 
 interface Props {
   indicator: Indicator
-  /** As `measure` gave it, with the figures. */
+  /** The result of `measure`, including the figures. */
   measured: Measured
-  /** Its line of the reckoning. */
+  /** The indicator's line in the score calculation. */
   line?: Line | undefined
   rows: RowsAt
-  /** Open from the start. */
+  /** Whether it is expanded initially. */
   open?: boolean
-  /** What else is said of it, when it is open. */
+  /** Extra content shown when expanded. */
   children?: ReactNode
 }
 
-/** `kept`: the number that counted. */
+/** Lists the rows behind a fact. `kept` is the count used for scoring, which may differ from the current count. */
 function Rows({ fact, kept, rows: { operation, params, renderRecords } }: { fact: Fact; kept: number; rows: RowsAt }) {
   const [t, say] = [useT(), useLocalize()]
   const { data, error, refetch, hasNextPage, fetchNextPage, isFetching } = usePagedOperation(operation, {
@@ -98,7 +101,7 @@ function Figures({ indicator: { code, formula = '' }, measured, rows }: Props) {
   )
 }
 
-/** 12.5 / 14, −1, or a word where there is no number. */
+/** Shows the score, such as 12.5 / 14 or −1, or a label if there is no number. */
 function Found({ indicator: { kind, weight, code }, line, measured }: Props) {
   const t = useT()
   const given = line?.points ?? null
@@ -153,11 +156,11 @@ export function IndicatorLine(props: Props) {
 interface TreeProps extends Pick<Props, 'measured' | 'rows'> {
   indicators: readonly Indicator[]
   lines: readonly Line[]
-  /** What else is said of an indicator. */
+  /** Renders extra content for an indicator. */
   more?: (indicator: Indicator) => ReactNode
 }
 
-/** All indicators under their headings. */
+/** Lists all indicators under their group headings. */
 export function Indicators({ indicators, lines, more, ...same }: TreeProps) {
   return (
     <div className="indicators">

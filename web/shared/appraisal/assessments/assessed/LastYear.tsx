@@ -1,4 +1,4 @@
-/** For the panel: what the unit was to put right a year before, and how it stands. */
+/** Shows the panel the unit's rectification items from last year and their status. */
 import { listLastYear } from '#contract/appraisal/results'
 import { useOperation } from '../../../query.ts'
 import { ToMend } from './Feedback.tsx'

@@ -3,7 +3,7 @@ import type { BurdenMeter } from '#contract/appraisal/schemes'
 import { useT } from '../../../i18n.ts'
 import './translations.ts'
 
-/** How many fields are typed twice, and what that counts. */
+/** Shows how many fields a unit must enter twice, and explains the count. */
 export function Meter({ meter }: { meter: z.output<typeof BurdenMeter> }) {
   const t = useT()
   return (

@@ -1,4 +1,4 @@
-/** A unit's result on its page: it reads it, takes the letter, appeals against a line or has no objection. */
+/** A unit's own result. The unit can read it, download the letter, appeal an indicator or accept the result. */
 import { type ReactNode, useState } from 'react'
 import type { z } from 'zod'
 import type { Assessment } from '#contract/appraisal/assessments'
@@ -72,7 +72,7 @@ function Appeal({ params: { organisationId, sessionId }, number, code }: { param
   )
 }
 
-/** It ends the time to appeal, so it is asked once more. */
+/** Asks for confirmation, because accepting ends the appeal period. */
 function Accept({ params, number }: { params: Params; number: number }) {
   const t = useT()
   const { run, busy, problem } = useAction(acceptResult)
@@ -118,7 +118,7 @@ interface Props {
   assessment: z.output<typeof Assessment>
   params: Params
   renderCase: RenderCase
-  /** How the unit stands, until it is told. */
+  /** Shown until the result is released: the unit's current score. */
   children: ReactNode
 }
 

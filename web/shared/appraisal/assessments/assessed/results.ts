@@ -1,4 +1,4 @@
-/** Words and styles of results come with their pages. */
+/** Loads the translations and styles of the result pages. */
 import { addTranslations } from '../../../i18n.ts'
 import en from '../i18n/results.en.json'
 import zh from '../i18n/results.zh.json'

@@ -1,4 +1,7 @@
-/** 专家席: the rooms on a wall, who is late with the press that calls them, and the day. Sizes are in em, so a console and a screen show the same. */
+/**
+ * The monitoring desk (专家席): room tiles, late participants with call buttons, and the day's schedule. Sizes are in em, so it scales for
+ * both the console and the big screen.
+ */
 import { Suspense } from 'react'
 import type { z } from 'zod'
 import { sessionStates } from '#contract/appraisal/assessments'

@@ -1,4 +1,7 @@
-/** 我的考核安排: an expert's invitation and sessions, and a unit's time. The same on the phone and on the console, in whichever post. */
+/**
+ * The user's assessment schedule (我的考核安排): an expert's invitations and sessions, and a unit's appointment. It is the same in both
+ * apps and for every post.
+ */
 import { useState } from 'react'
 import type { z } from 'zod'
 import type { ReturnsOf } from '#contract/operation'
@@ -144,7 +147,7 @@ function OfExpert(invitation: Invited) {
   )
 }
 
-/** What the records show is not asked. */
+/** Lists the expert's conflicts of interest and lets them declare more. Conflicts found in the records are already listed. */
 function Conflicts({ assessmentId, expert: { conflicts }, units }: Invited) {
   const t = useT()
   const { run, busy, problem } = useAction(declareMyConflict)

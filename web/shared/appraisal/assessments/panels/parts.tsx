@@ -1,4 +1,4 @@
-/** What the office, an expert and a unit see alike: times at which somebody cannot, the draws, the experts' hours. */
+/** Panel components shared by the office, experts and units: unavailable times, draws and expert hours. */
 import { useState } from 'react'
 import type { z } from 'zod'
 import type { Away, Draw, ExpertHours } from '#contract/appraisal/panels'
@@ -24,7 +24,10 @@ type Spans = z.output<typeof Away>
 const parts = { morning: ['00:00', '12:00'], afternoon: ['12:00', '00:00'], day: ['00:00', '00:00'] } as const
 const partNames = ['morning', 'afternoon', 'day'] as const
 
-/** @param days that are planned: the first is offered */
+/**
+ * Edits the times at which a participant is unavailable.
+ * @param days the planned days; the first is preselected
+ */
 export function AwayTimes({
   away,
   days,
@@ -76,7 +79,7 @@ export function AwayTimes({
   )
 }
 
-/** Every draw with its reason. One that is published is repeated on this device at a press. */
+/** Lists each draw with its reason. The user can verify a published draw by repeating it on this device. */
 export function Draws({ draws }: { draws: readonly z.output<typeof Draw>[] }) {
   const t = useT()
   const language = useLanguage()
@@ -127,7 +130,7 @@ function repeats({ asked, panels }: NonNullable<z.output<typeof Draw>['published
   return 'panels' in again && inWords(again.panels) === inWords(panels)
 }
 
-/** Each way of doing it as a bar, with its sum. */
+/** A bar chart that compares the expert hours of the schedule, the sessions held and earlier methods. */
 export function Hours({ hours: { scheduled, held, former } }: { hours: z.output<typeof ExpertHours> }) {
   const t = useT()
   const lines = [

@@ -1,4 +1,4 @@
-/** The marks of a panel once all are given: side by side, with their reasons, and what changed and why. */
+/** Shows all of a panel's marks side by side after submission, with their reasons and change history. */
 import { type ReactNode, useState } from 'react'
 import { bands } from '#contract/appraisal/assessments'
 import { calibrateMark, settleSession } from '#contract/appraisal/sessions'
@@ -16,7 +16,7 @@ type Line = Open['lines'][number]
 
 interface Props extends Pick<Seated, 'indicators' | 'panel'> {
   calibration: Open
-  /** Below a line. */
+  /** Renders the user's controls below an indicator. */
   renderOwn?: (line: Line) => ReactNode
   children?: ReactNode
 }

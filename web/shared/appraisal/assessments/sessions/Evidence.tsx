@@ -1,4 +1,7 @@
-/** Evidence beside the video: the figures of an indicator, their rows, the record behind a row, and the sample. Opened, never downloaded. */
+/**
+ * The evidence beside the video: an indicator's figures, their rows, the meeting records and the random sample. It can be viewed but not
+ * downloaded.
+ */
 import { type ReactNode, useState } from 'react'
 import type { Fact } from '#contract/appraisal/facts'
 import { drawSessionSample, getEvidence, getEvidencePicture, getEvidenceRecord, listEvidenceRows } from '#contract/appraisal/sessions'
@@ -15,7 +18,7 @@ interface Which {
   query: { gatheringId: string; fact?: Fact }
 }
 
-/** Asked for once it is pressed, since each opening is on record. */
+/** Renders its children only when expanded, because every read of evidence is logged. */
 function Opening({ words, children }: { words: string; children: ReactNode }) {
   const [open, setOpen] = useState(false)
   return (
@@ -93,7 +96,7 @@ export function Evidence({ params, session, code }: { params: At; session: Seate
   )
 }
 
-/** @param params of an expert, who may open the records */
+/** @param params set for an expert, who may open the records */
 export function Drawn({ sample, params }: { sample: NonNullable<Seated['sample']>; params?: At }) {
   const [t, say] = [useT(), useLocalize()]
   return (

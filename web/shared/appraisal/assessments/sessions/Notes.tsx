@@ -1,4 +1,4 @@
-/** An expert's notes, each with the moment at which it was begun: the recording plays from there. */
+/** An expert's notes. Each stores the time when typing began, so the recording can be played from that point. */
 import { useState } from 'react'
 import type { BodyOf } from '#contract/operation'
 import { putSessionNote } from '#contract/appraisal/sessions'

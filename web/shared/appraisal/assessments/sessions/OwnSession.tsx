@@ -1,4 +1,4 @@
-/** The session as its unit sees it: the video, the item that is being discussed, the sample, and who opened what. `?join=yes` is in the video at once. */
+/** The unit's view of its session: video, current agenda item, sample and evidence access log. `?join=yes` joins the video immediately. */
 import { Suspense, useState } from 'react'
 import { useSearch } from 'wouter'
 import { getOwnSession } from '#contract/appraisal/sessions'
@@ -12,7 +12,7 @@ import { Drawn } from './Evidence.tsx'
 import { Clock } from './parts.tsx'
 import { type At, followMilliseconds, isLive } from './translations.ts'
 
-/** The page stands open all year: it asks often only around its session. */
+/** The page is available all year, so it polls slowly until the user joins the video. */
 const seldomMilliseconds = 15_000
 
 export function OwnSession({ params }: { params: At }) {

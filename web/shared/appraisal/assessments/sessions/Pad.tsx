@@ -1,4 +1,4 @@
-/** The scoring pad: written on with or without a line, and given once. */
+/** An expert's scoring form. It works offline and is submitted once. */
 import { useState } from 'react'
 import type { BodyOf, Operation } from '#contract/operation'
 import { giveMarks } from '#contract/appraisal/sessions'
@@ -14,12 +14,12 @@ import type { At, Seated } from './translations.ts'
 interface Props {
   params: At
   session: Seated
-  /** The indicator that is being looked at. */
+  /** The selected indicator. */
   code: string | undefined
   refetch: () => Promise<unknown>
 }
 
-/** What arrived later and was refused says why, until it is read. */
+/** Shows why queued offline commands were rejected, until the user dismisses them. */
 export function RefusedLater({ operation, params }: { operation: Operation; params: At }) {
   const [t, say] = [useT(), useLocalize()]
   return useActs(operation, params).refused.map(({ act, receipt: { problem } }) => (
@@ -109,7 +109,7 @@ export function Pad({ params, session, code: current, refetch }: Props) {
         type="submit"
         className={isAsking || session.state === 'SCORING' ? 'button' : 'button outline'}
         disabled={busy}
-        // The second half of a double click is no answer to the question.
+        // The second click of a double click must not count as confirmation.
         onClick={(event) => event.detail > 1 && event.preventDefault()}
       >
         {t(isAsking ? 'sessions.pad.giveSure' : 'sessions.pad.give')}

@@ -1,4 +1,4 @@
-/** The sessions of an expert, day by day. */
+/** Lists an expert's sessions by day. */
 import { Link } from 'wouter'
 import { listMySessions } from '#contract/appraisal/sessions'
 import { dayOf, showDay, timeOf } from '../../../dates.ts'

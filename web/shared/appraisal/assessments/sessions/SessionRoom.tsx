@@ -1,11 +1,14 @@
-/** The room of an expert: agenda, video, evidence, notes and the pad; afterwards the marks of the panel. `?screen=` shows one part in a second window. */
+/**
+ * An expert's session page: agenda, video, evidence, notes, scoring pad and later the panel's marks. `?screen=` shows one part in a second
+ * window.
+ */
 import { type ReactNode, Suspense, useEffect, useState } from 'react'
 import { useSearch } from 'wouter'
 import { LastYear } from '../assessed/LastYear.tsx'
 import { useT } from '../../../i18n.ts'
 import { useSync } from '../../../offline/useSync.ts'
 import { Room } from '../../../core/rooms/late.ts'
-// Not fetched late: it is first drawn when the session ends, and a line that drops then would take the pad with it.
+// Not lazy-loaded: it first renders when the session ends, and a failed import at that point would also unmount the scoring pad.
 import { RoomRecord } from '../../../core/rooms/RoomRecord.tsx'
 import { Failed, Loading } from '../../../states.tsx'
 import { Calibration } from './Calibration.tsx'
@@ -20,7 +23,7 @@ import { type At, isLive, type Seated } from './translations.ts'
 const screens = ['video', 'evidence'] as const
 type Screen = (typeof screens)[number]
 
-/** Which part is in the second window, for as long as that is open. */
+/** Tracks which part is shown in the second window while that window is open. */
 function useSecondScreen() {
   const [second, setSecond] = useState<{ screen: Screen; opened: Window }>()
   useEffect(() => {
@@ -39,13 +42,13 @@ function useSecondScreen() {
 
 interface Props {
   params: At
-  /** Under the panel. */
+  /** Rendered below the list of panel members. */
   children?: ReactNode
 }
 
 export function SessionRoom(props: Props) {
   const { data, error, refetch } = useSeated(props.params)
-  // What was being written here is read first.
+  // Wait for the offline store to open, so that drafts are available.
   const { open } = useSync()
   if (data !== undefined && open) return <Inside {...props} session={data} refetch={refetch} />
   return error ? <Failed problem={error} retry={() => void refetch()} /> : <Loading />

@@ -1,4 +1,4 @@
-/** How a session is steered: its steps, and the agenda that all follow. */
+/** Session controls: the buttons to start, pause and end it, and the shared agenda. */
 import { useEffect, useRef, useState } from 'react'
 import type { BodyOf } from '#contract/operation'
 import { putSessionItem, putSessionStep } from '#contract/appraisal/sessions'
@@ -16,7 +16,7 @@ export function Steering({ params, session }: { params: At; session: Seated }) {
   const [isEnding, setEnding] = useState(false)
   const { state, leads } = session
   const take = (kind: Kind) => () => void run({ params: { ...params, stepId: newId() }, body: { kind } }).catch(() => {})
-  // The second half of a double click would press whatever has come to stand there.
+  // Ignore the second click of a double click, which would hit the button that replaces this one.
   const button = (words: TranslationKey, onClick: () => void, isFirst = false) => (
     <button
       key={words}
@@ -49,7 +49,10 @@ export function Steering({ params, session }: { params: At; session: Seated }) {
   )
 }
 
-/** The indicator one looks at: that of the chair, or another until the chair turns on. All windows of this session look at the same. */
+/**
+ * Returns the selected indicator and its setter. It follows the chair, but the user may select another until the chair moves on. All of
+ * this browser's windows for the session share the selection.
+ */
 export function useLooking({ id, item, indicators }: Seated, first: string | null) {
   const [own, setOwn] = useState(first === null ? undefined : { code: first, from: item })
   const channel = useRef<BroadcastChannel>(undefined)
@@ -81,7 +84,7 @@ export function Agenda({ params, session, code: looked, onLook }: AgendaProps) {
   const list = useRef<HTMLOListElement>(null)
   const turns = session.leads && isLive(session)
   useEffect(() => {
-    // Where it is one line, on a phone; the page itself never moves.
+    // On a phone the agenda is one row. Scroll that row, never the page.
     const chosen = list.current?.querySelector<HTMLElement>(`[data-code="${looked}"]`)
     if (chosen) list.current?.scrollTo({ left: chosen.offsetLeft - 40 })
   }, [looked])

@@ -1,4 +1,4 @@
-/** What an expert's device keeps of a session, sealed, so that the pad works and opens again without a line. */
+/** Caches a session, encrypted, on the expert's device so that the scoring pad works and reopens offline. */
 import { useEffect, useRef, useState } from 'react'
 import type { Operation } from '#contract/operation'
 import { getSeatedSession, putPad } from '#contract/appraisal/sessions'
@@ -10,7 +10,10 @@ import { useOperation } from '../../../query.ts'
 import { useSession } from '../../../session.tsx'
 import { type At, followMilliseconds, type Seated } from './translations.ts'
 
-/** The session as the platform says, or as it last said. Nothing of another expert is kept, and nothing once the seat is gone. */
+/**
+ * Polls the session and falls back to the cached copy when offline. Other experts' notes and marks are never cached. The copy is cleared
+ * when the expert loses the seat.
+ */
 export function useSeated(params: At) {
   const { accountId } = useSession().me
   const name = `session ${params.sessionId}`
@@ -33,7 +36,7 @@ export function useSeated(params: At) {
   return { ...request, data: isGone ? undefined : (data ?? (failureCount > 0 || !reached ? kept : undefined)) }
 }
 
-/** What was done in this session without a line: still on its way, or refused when it arrived. */
+/** Returns this session's pending and rejected offline commands for one operation. */
 export function useActs({ id }: Operation, { sessionId }: At) {
   const { waiting, told } = useSync()
   const isIt = ({ operation, params }: (typeof waiting)[number]) => operation === id && params['sessionId'] === sessionId
@@ -51,10 +54,10 @@ const none: Changes = { marks: {}, reasons: {} }
 const isEmpty = ({ marks, reasons }: Changes) => Object.keys({ ...marks, ...reasons }).length === 0
 
 /**
- * The pad is what the platform keeps, with what has been written here and not sent yet over it. Only those changes travel, so no clock decides between
- * two devices.
- * @param isOpen false once the marks are given, or no longer taken
- * @param refetch reads the session again
+ * Returns the server's draft marks with unsent local edits applied on top. Only the edits are sent, so two devices merge without comparing
+ * clocks.
+ * @param isOpen false once the marks are submitted or no longer accepted
+ * @param refetch reloads the session
  */
 export function usePad(params: At, { own }: Seated, isOpen: boolean, refetch: () => Promise<unknown>) {
   const { accountId } = useSession().me
@@ -73,7 +76,7 @@ export function usePad(params: At, { own }: Seated, isOpen: boolean, refetch: ()
       await refetch()
       if (isCurrent) setUnsent((now) => (now === unsent ? none : now))
     }
-    // One after the other, so that the last word stays.
+    // Send requests in sequence so that the latest edit wins.
     const queue = () => void (sending.current = sending.current.then(send).catch(() => {}))
     const [soon, again] = [setTimeout(queue, pauseMilliseconds), setInterval(queue, againMilliseconds)]
     return () => {

@@ -1,4 +1,4 @@
-/** What the expert, the unit and the office all see of a session. */
+/** Session components shared by experts, units and the office. */
 import { type ReactNode, useState } from 'react'
 import { sessionStates } from '#contract/appraisal/assessments'
 import { sessionSteps, standings } from '#contract/appraisal/sessions'
@@ -27,7 +27,7 @@ export function State({ state }: Pick<Seated, 'state'>) {
   )
 }
 
-/** When it begins, what is left of its reading time and its stated length, or how long it took. */
+/** Shows the start time before a session, the remaining reading and total time during it, and the duration afterwards. */
 export function Clock({
   session,
 }: {
@@ -51,7 +51,7 @@ export function Clock({
   )
 }
 
-/** Who has given, never what. */
+/** Shows which experts have submitted marks, but never the marks. */
 export function Panel({ panel, renderAct }: Pick<Seated, 'panel'> & { renderAct?: (expert: Seated['panel'][number]) => ReactNode }) {
   const t = useT()
   return (
@@ -92,7 +92,7 @@ export function Steps({ steps }: Pick<Seated, 'steps'>) {
   )
 }
 
-/** Hundredths from what was typed, also in the wide digits of a Chinese keyboard; null unless it lies between 0 and 100. */
+/** Parses a mark into hundredths, accepting full-width digits from a Chinese keyboard. Returns null unless it is between 0 and 100. */
 function markOf(typed: string): number | null {
   const text = typed.normalize('NFKC').replace('\u3002', '.').trim()
   return /^\d{1,3}(\.\d{0,2})?$/.test(text) && Number(text) <= 100 ? Math.round(Number(text) * 100) : null
@@ -105,7 +105,7 @@ interface MarkProps {
   children?: ReactNode
 }
 
-/** What is typed stays as it is typed, until it is a mark and the field is left. */
+/** An input for a mark. The text is reformatted only when it is valid and loses focus. */
 export function MarkField({ label, mark, onChange, children }: MarkProps) {
   const t = useT()
   const [typed, setTyped] = useState<string>()
